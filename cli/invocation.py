@@ -15,6 +15,7 @@ from facts.design_file import load
 from facts.files.decoding import MAX_INPUT_BYTES
 from facts.files.safe_write import (
     OutputIsInput,
+    is_locked,
     is_other_than_regular_file,
     is_same_regular_file,
     write_file_atomically,
@@ -55,7 +56,7 @@ class Invocation:
         """Return the exception for a failed file operation, with the system's explanation."""
         reason = getattr(error, "strerror", None) or str(error)
         return self.unusable_input_error(
-            key,
+            "cli.locked" if is_locked(Path(path), error) else key,
             file=spell_out_invisible_characters(path),
             reason=spell_out_invisible_characters(reason),
         )

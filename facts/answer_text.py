@@ -34,6 +34,9 @@ from facts.visible_text import normalise_for_comparison
 MAX_NAME_LIST = 4000
 _HOST_RELEASES = ("host_release", "upgrade_to")
 _AZURE_LOCAL = re.compile(r"azure[-_ ]?(local|stack)|^(hci|2[234]h2)$", re.IGNORECASE)
+_WINDOWS_RELEASE = re.compile(
+    r"(?:(?:microsoft )?windows ?(?:server ?)?|server ?|ws ?)?([0-9]{4}) ?(r2)?", re.IGNORECASE
+)
 _DIGITS = re.compile(r"[0-9]{1,9}")
 MAX_SECONDS = 3650 * 86400
 """Ten years."""
@@ -151,6 +154,10 @@ def format_answer_for_file(question: Question, value: Value) -> str:
 def _parse_option_answer(question: Question, text: str) -> str:
     if text in question.words:
         return text
+    if question.id in (*_HOST_RELEASES, "guest_system"):
+        match = _WINDOWS_RELEASE.fullmatch(text)
+        if match and (release := "".join(match.groups("")).upper()) in question.words:
+            return release
     if question.id in _HOST_RELEASES and _AZURE_LOCAL.search(text):
         raise ScalarProblem("azure-local")
     words = [*question.words, *([UNKNOWN] if question.may_be_unknown else [])]
@@ -175,6 +182,8 @@ def parse_with_fixed_months(question: Question, text: str) -> int | None:
 def _parse_count_answer(question: Question, text: str, *, fixed_months: bool = False) -> int:
     if text in question.words:
         return NO_LIMIT
+    if question.id.endswith("_percent"):
+        text = text.removesuffix("%").rstrip()
     amount = None
     if text.isdigit():
         amount = int(text) if _DIGITS.fullmatch(text) else None

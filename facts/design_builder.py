@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
@@ -21,6 +22,7 @@ from facts import (
 from facts.answer_text import parse_yes_or_no
 from facts.design import SCHEMA, Design, Entity, Link, same_name
 from facts.earlier.values import Meaning, other_meanings, read_stored_answer
+from facts.files.key_aliases import KEY_ALIASES
 from facts.files.strict_yaml import Node, StrictReader, node_text_for_message
 from facts.hosts.memory import FOR_MACHINES, problem_if_vm_memory_exceeds_host
 from facts.planned.values import (
@@ -360,6 +362,12 @@ class Builder:
             elif key in inner and "." not in key:
                 # a key written as "survive.host" would slip past the check for duplicates
                 yield path, node
+            elif (meant := KEY_ALIASES.get(key, "")) in inner:
+                if meant in fields:
+                    self.reader.report_problem("same-key", node, prefix + meant, path)
+                yield prefix + meant, node
+            elif objectives := _objectives_meant_by_key(entity, prefix, key):
+                self.reader.report_unknown_key(node, path, (), ", ".join(objectives))
             else:
                 legal = _valid_keys_under_prefix(entity, prefix, inner)
                 self.reader.report_unknown_key(
@@ -420,6 +428,16 @@ def _id_suffixes_and_group_keys_under_prefix(
     """Return the rest of each question id with this prefix, and the keys that hold more keys."""
     inner = tuple(id_.removeprefix(prefix) for id_ in by_id(entity) if id_.startswith(prefix))
     return inner, frozenset(id_.partition(".")[0] for id_ in inner if "." in id_)
+
+
+def _objectives_meant_by_key(entity: str, prefix: str, key: str) -> list[str]:
+    """Return the ids that an unknown key such as ``rto_minutes`` may mean.
+
+    Spelling is no guide here: ``tolerated.rto`` is closest to ``tolerated.loss``, the RPO.
+    """
+    words = re.split("[^a-z]+", key)
+    endings = tuple(f".{KEY_ALIASES[word]}" for word in words if word in KEY_ALIASES)
+    return [id_ for id_ in by_id(entity) if id_.startswith(prefix) and id_.endswith(endings)]
 
 
 def _only_question_id_ending_in_key(entity: str, key: str) -> str:

@@ -8,6 +8,8 @@ from typing import NamedTuple
 
 import yaml
 
+from facts.files.key_aliases import KEY_ALIASES
+
 _Path = tuple[str, ...]
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 
@@ -84,8 +86,9 @@ def _scalar_nodes_with_paths(
         yield path, node
     elif isinstance(node, yaml.MappingNode):
         for key, value in node.value:
+            keys = [KEY_ALIASES.get(name.lower(), name) for name in str(key.value).split(".")]
             for part in (key, value):
-                yield from _scalar_nodes_with_paths(part, (*path, *str(key.value).split(".")))
+                yield from _scalar_nodes_with_paths(part, (*path, *keys))
     elif node is not None:
         for index, child in enumerate(node.value):
             pairs = child.value if isinstance(child, yaml.MappingNode) else ()

@@ -35,6 +35,20 @@ def is_other_than_regular_file(path: Path) -> bool:
         return False
 
 
+def is_locked(path: Path, error: Exception) -> bool:
+    """Return whether an error suggests that another program, such as Excel, holds a file open.
+
+    Windows reports that as denied access, although neither file nor folder is write-protected.
+    """
+    return (
+        isinstance(error, OSError)
+        and error.errno in (errno.EACCES, errno.EBUSY)
+        and os.access(path, os.R_OK | os.W_OK)
+        and os.access(path.resolve().parent, os.W_OK)
+        and path.is_file()
+    )
+
+
 def write_file_atomically(
     path: Path, content: bytes, *, protect: Iterable[Path] = (), backup: bool = False
 ) -> Path | None:
@@ -53,13 +67,22 @@ def write_file_atomically(
     if original and not os.access(original, os.W_OK):
         # A rename would get past the write protection.
         raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(path))
-    backup_path = _make_backup_copy(original) if backup and original else None
-    _replace_through_temporary_file(target, content, original)
+    backup_path = _path_for_backup(original) if backup and original else None
+    new_backup = backup_path if backup_path and not backup_path.exists() else None
+    if new_backup:
+        _replace_through_temporary_file(new_backup, target.read_bytes(), target)
+    try:
+        _replace_through_temporary_file(target, content, original)
+    except OSError:
+        if new_backup:
+            with suppress(OSError):
+                new_backup.unlink()
+        raise
     return backup_path
 
 
-def _make_backup_copy(path: Path) -> Path:
-    """Copy a file to the first free name of NAME.bak, NAME.2.bak and so on, and return that path.
+def _path_for_backup(path: Path) -> Path:
+    """Return the first free name of NAME.bak, NAME.2.bak and so on.
 
     If an earlier backup has the same content, return its path instead.
     """
@@ -69,7 +92,6 @@ def _make_backup_copy(path: Path) -> Path:
         if not is_same_regular_file(candidate, path) and _have_same_content(candidate, path):
             return candidate
         candidate = path.with_name(f"{path.name}.{next(numbers)}.bak")
-    _replace_through_temporary_file(candidate, path.read_bytes(), path)
     return candidate
 
 

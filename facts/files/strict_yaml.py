@@ -127,8 +127,13 @@ class StrictReader:
 
         ``deeper`` is the full path of a nested key of the same name, if there is one.
         """
-        close = "" if self.is_problem_limit_reached else closest_spelling_match(key, options)
-        expected = close or deeper or ", ".join(options)
+        # The path that all options share would make any key look like the shortest of them.
+        group = key[: key.rfind(".") + 1]
+        shared = group if all(option.startswith(group) for option in options) else ""
+        names = [option.removeprefix(shared) for option in options]
+        typed = key.removeprefix(shared)
+        close = "" if self.is_problem_limit_reached else closest_spelling_match(typed, names)
+        expected = shared + close if close else deeper or ", ".join(options)
         self.report_problem("unknown-key", self._keys.get(id(node), node), expected, key)
 
     def read_mapping(self, node: Node) -> dict[str, Node] | None:

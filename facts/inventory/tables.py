@@ -73,6 +73,8 @@ _HYPER_V_CODES = {
 }
 """``ConvertTo-Json`` writes the numbers of these enumerations."""
 _SEPARATORS = ",;\t|"
+_CONSOLE_TABLE = re.compile(r"^(?=.*Name\b)[^,;\t|\n]*\n *-{2,}(?: +-{2,})+ *\r?$", re.MULTILINE)
+"""Headings that are underlined one by one, as PowerShell shows a table."""
 _SAMPLE_BYTES = 20_000
 RVTOOLS_TABS = {
     "vInfo",
@@ -338,6 +340,8 @@ def _read_json_or_csv_file(
     if result.guessed:
         yield Problem("inventory-encoding-guessed", 1, 1, UTF_8, result.encoding, path=name)
     text = result.text.lstrip("\ufeff").rstrip("\x1a")
+    if _CONSOLE_TABLE.search(text[:_SAMPLE_BYTES]):
+        raise Unreadable("inventory-console-table")
     yield from [_read_json_table(name, text)] if is_json else _read_csv_table(name, text)
 
 

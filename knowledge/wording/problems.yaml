@@ -23,6 +23,7 @@ mapping: {en: "Expected keys and values (key: value), found {found}.", ja: "「�
 sequence: {en: "Expected a list (lines that begin with a hyphen), found {found}.", ja: "リスト (ハイフンで始まる行) で記述してください。現在の記述は {found} です。"}
 scalar: {en: "Expected a single value, found {found}.", ja: "値を 1 つだけ記述してください。現在の記述は {found} です。"}
 duplicate-key: {en: "Expected each key once, found {found} a second time.", ja: "キー {found} が重複しています。"}
+same-key: {en: "{found} is another name for {expected}. Keep one of them.", ja: "{found} は {expected} の別名です。どちらか一方だけを指定してください。"}
 # --- the design
 schema: {en: "Expected schema: {expected}, found {found}.", ja: "schema の値は {expected} にしてください。現在の値は {found} です。"}
 schema-missing: {en: "Expected a line \"schema: {expected}\", found none.", ja: "「schema: {expected}」の行がありません。"}
@@ -82,6 +83,7 @@ inventory-azure-local: {en: "The host {found} runs Azure Local (Azure Stack HCI)
 inventory-no-names: {en: "The names of the VMs are all empty. Fill them in, or assign another column.", ja: "仮想マシン名がすべて空欄です。名前を記入するか、別の列を指定してください。"}
 inventory-numbered: {en: "There is no column with names, so the VMs are numbered.", ja: "名前の列がないため、仮想マシンに連番を付けます。"}
 inventory-names-guessed: {en: "{found} is taken as the name, because it differs in every line.", ja: "行ごとに値が異なる列 {found} を、仮想マシン名として扱います。"}
+inventory-console-table: {en: "This is PowerShell's screen output, which leaves out columns and shortens values. Export the VMs with: Get-VM | Export-Csv vms.csv -NoTypeInformation -Encoding UTF8", ja: "PowerShell の画面出力は、列や値が省略されるため取り込めません。次のコマンドでエクスポートしてください: Get-VM | Export-Csv vms.csv -NoTypeInformation -Encoding UTF8"}
 inventory-json: {en: "The JSON is not valid from here on. Export it again with ConvertTo-Json or Export-Csv.", ja: "この位置以降の JSON を解釈できません。ConvertTo-Json または Export-Csv で、もう一度出力してください。"}
 inventory-too-many-lines: {en: "Expected at most {expected} lines in a table, found more. Export the VMs cluster by cluster.", ja: "表の行数が上限の {expected} 行を超えています。クラスターごとにエクスポートしてください。"}
 inventory-load: {en: "{expected}: expected a percentage from 0 to 100, found \"{found}\". The VM counts as not measured.", ja: "{expected}: 0～100 の百分率が必要ですが、「{found}」と記載されています。この仮想マシンは未測定として扱います。"}

@@ -2,11 +2,11 @@
 title: {en: Design keys, ja: 設計ファイルのキー}
 about:
   en: |-
-    Every key of a design file. A dot stands for nesting: `survive.host` is written `survive: {host: yes}`. Keys that do not apply, such as `s2d.media` where S2D is denied, are named and ignored.
+    Every key of a design file. A dot stands for nesting: `survive.host` is written `survive: {host: yes}`. Keys that do not apply, such as `s2d.media` where S2D is denied, are named and ignored. You may write `rto` for `outage` and `rpo` for `loss`, a percentage as `20%`, and a release as `Windows Server 2025`.
 
     A key that is left out takes its default, and writing that out changes nothing, except that it settles a [condition](assessment.md#conditions). Only where the default is marked as open may the advisor propose another answer, which a written one prevents. Most keys also take `unknown`, which keeps open whatever depends on them. `advise.py check` names each fault by line and column, and `advise.py ask --all` explains each question. `python start.py refresh` generates this page from the question bank.
   ja: |-
-    設計ファイルのすべてのキーを示す。ドットは入れ子を表し、`survive.host` は `survive: {host: yes}` と記述する。S2D を使用しないと回答した場合の `s2d.media` のように、該当しないキーは無視される。
+    設計ファイルのすべてのキーを示す。ドットは入れ子を表し、`survive.host` は `survive: {host: yes}` と記述する。S2D を使用しないと回答した場合の `s2d.media` のように、該当しないキーは無視される。`outage` は `rto`、`loss` は `rpo` とも記述できる。百分率は `20%`、リリースは `Windows Server 2025` の形式でもよい。
 
     省略したキーには既定値を使用し、既定値を明記しても、[判定の前提](assessment.md#conditions)が解消される場合を除き、結果は変わらない。ただし、既定値が「未定」のキーは、省略すると別の値が提案されることがあり、明記するとその値に固定される。ほとんどのキーには `unknown` (不明) も指定でき、その回答に依存する判定は未確定になる。`advise.py check` は誤りを行と列で示し、`advise.py ask --all` は各質問の説明を表示する。このページは、質問の定義から `python start.py refresh` で生成する。
 columns: {en: [key, meaning, values, default], ja: [キー, 意味, 値, 既定値]}

@@ -176,10 +176,14 @@ class Rows:
 
     def _thousands_separator_of_column(self, column: Column) -> str:
         if column.place not in self._signs:
+            # A workbook stores numbers without a decimal sign, so only its texts show one.
+            cells = (row[column.place] for _, row in self)
             texts = (
                 term.digits
-                for _, row in self
-                for term in cell_sizes.amounts_to_add_in_cell(str(row[column.place]))
+                for cell in cells
+                for term in cell_sizes.amounts_to_add_in_cell(
+                    f"{cell:.0f}" if isinstance(cell, float) else str(cell)
+                )
             )
             self._signs[column.place] = figures.detect_thousands_separator(
                 texts, self.table.separator

@@ -31,6 +31,7 @@ no-such-finding: {en: "The advice has no finding or task {found}. Nearest: {expe
 no-such-option-alone: {en: "The option {found} needs its decision, such as --decision guest_layer/SQL.", ja: "選択肢 {found} には、--decision guest_layer/SQL のような決定事項の指定も必要です。"}
 nothing-near: {en: none, ja: なし}
 needs-file: {en: "The output of {command} is not text; name a file with -o.", ja: "{command} の出力はテキストではありません。-o でファイル名を指定してください。"}
+locked: {en: "{file} seems to be locked by another program. Close it in Word, Excel or wherever it is open, and try again. If it is not open, check its permissions.", ja: "{file} は、ほかのプログラムで使用中の可能性があります。Word や Excel などで開いている場合は、閉じてからもう一度実行してください。開いていない場合は、アクセス権を確認してください。"}
 unwritable: {en: "{file} cannot be written: {reason}.", ja: "{file} に書き込めません: {reason}。"}
 problem: {en: "{file}:{line}:{column}: {text}", ja: "{file}:{line}:{column}: {text}"}
 no-such-verb: {en: "There is no verb {found}. Choose from: {expected}.", ja: "{found} というコマンドはありません。使用できるコマンド: {expected}。"}
