@@ -37,8 +37,8 @@ def forget() -> None:
 def test_files_listed_backwards_give_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     listed = Path.glob
 
-    def backwards(self: Path, pattern: str) -> Iterator[Path]:
-        return iter(sorted(listed(self, pattern), reverse=True))
+    def backwards(self: Path, pattern: str, **options: bool | None) -> Iterator[Path]:
+        return iter(sorted(listed(self, pattern, **options), reverse=True))
 
     forward = everything()
     monkeypatch.setattr(Path, "glob", backwards)
