@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 PARTS = {
     "quick": "whatever no other part takes",
     "sweeps": "the tests that the first run leaves out to stay short",
+    "long-sweeps": "the longest sweeps, or most of their cases",
     "powershell": "the build scripts against a simulation",
     "promises": "slow tests that guard a promise",
     "browser": "browser tests that are not marked slow",
@@ -20,6 +22,7 @@ PARTS = {
 }
 BROWSER_PARTS = ("browser", "slow-browser", "team")
 _NEEDED_MARK = {
+    "long-sweeps": "long_",
     "powershell": "powershell",
     "promises": "promise",
     "browser": "browser",
@@ -36,6 +39,20 @@ def may_hold(file: Path, part: str) -> bool:
     return part != "quick" or "pytestmark = pytest.mark.sweep" not in text.splitlines()
 
 
+def mark_repeats(items: list[pytest.Item]) -> None:
+    """Mark the cases that `sweep_repeats` and `long_repeats` leave to a later part."""
+    seen: Counter[str] = Counter()
+    for item in items:
+        if item.get_closest_marker("sweep_repeats") and any(item.callspec.indices.values()):
+            item.add_marker(pytest.mark.sweep)
+        mark = item.get_closest_marker("long_repeats")
+        if mark and not item.get_closest_marker("slow"):
+            test = item.nodeid.partition("[")[0]
+            if seen[test] % mark.kwargs["keep_every"]:
+                item.add_marker(pytest.mark.long_sweep)
+            seen[test] += 1
+
+
 def part_of(item: pytest.Item) -> str:
     """The one part that runs a test."""
     marks = {mark.name for mark in item.iter_markers()}
@@ -47,7 +64,9 @@ def part_of(item: pytest.Item) -> str:
     if "browser" in marks:
         return "slow-browser" if left_to_full else "browser"
     if "slow" not in marks:
-        return "sweeps" if "sweep" in marks else "quick"
+        if "sweep" not in marks:
+            return "quick"
+        return "long-sweeps" if "long_sweep" in marks else "sweeps"
     if not left_to_full:
         return "promises"
     if item.nodeid.startswith("tests/tools/test_mutants.py"):

@@ -12,7 +12,7 @@ from hypothesis import settings
 
 from knowledge.reasoning.advisor import forget
 from start import FIRST_RUN
-from tests.ci_parts import BROWSER_PARTS, PARTS, may_hold, part_of
+from tests.ci_parts import BROWSER_PARTS, PARTS, mark_repeats, may_hold, part_of
 from tests.support import each, finished_designs
 
 FULL = os.environ.get("ADVISOR_FULL") == "1"
@@ -56,9 +56,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by the marks
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Select by ``--part`` and ``--only``, and skip what drives a browser unless asked for."""
-    for item in items:
-        if item.get_closest_marker("sweep_repeats") and any(item.callspec.indices.values()):
-            item.add_marker(pytest.mark.sweep)
+    mark_repeats(items)
     if part := config.getoption("--part"):
         items[:] = [item for item in items if part_of(item) == part]
     if each.only:

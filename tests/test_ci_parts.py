@@ -10,8 +10,20 @@ from pathlib import Path
 import pytest
 
 from tests.ci_parts import BROWSER_PARTS, PARTS, may_hold, part_of
+from tools.lock_requirements import MINORS
 
 ROOT = Path(__file__).parents[1]
+SCRIPT = """
+set -eu -o pipefail
+source .ci/common
+python() { :; }
+parts=(bad good)
+in_background=aside
+part_good() { :; }
+part_bad() { false; echo went on; }
+part_aside() { sleep 0.1; part_bad; }
+main "$@"
+"""
 LIST_PARTS = """
 import json, sys, pytest
 from pathlib import Path
@@ -26,9 +38,12 @@ sys.exit(pytest.main(["--collect-only", "-qq", *sys.argv[2:]], plugins=[Recorder
 """
 
 
+def text_of(script):
+    return (ROOT / ".ci" / script).read_text(encoding="utf-8")
+
+
 def parts_run_by(script):
-    text = (ROOT / ".ci" / script).read_text(encoding="utf-8")
-    return re.findall(r"^[^#\n]*start\.py test --part ([\w-]+)", text, re.MULTILINE)
+    return re.findall(r"^[^#\n]*start\.py test --part ([\w-]+)", text_of(script), re.MULTILINE)
 
 
 def collect(file, *arguments, browser=""):
@@ -41,6 +56,35 @@ def collect(file, *arguments, browser=""):
 
 def test_each_part_is_run_once():
     assert sorted(parts_run_by("run") + parts_run_by("full")) == sorted(PARTS)
+
+
+@pytest.mark.parametrize("script", ["run", "full"])
+def test_a_script_runs_all_its_parts_by_default(script):
+    listed = re.search(r"(?m)^parts=\((.*)\)", text_of(script))[1].split()
+    assert listed == re.findall(r"(?m)^part_(\w+)\(\)", text_of(script))
+
+
+def test_every_run_tests_the_newest_python_and_the_full_run_those_in_between():
+    for script, minors in (("run", MINORS[-1:]), ("full", MINORS[1:-1])):
+        assert re.findall(r"test_on_python 3\.(\d+)", text_of(script)) == [*map(str, minors)]
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="the scripts are for Linux")
+@pytest.mark.parametrize(
+    ("asked", "status", "results"),
+    [
+        ([], 1, {"install": "ok", "bad": "FAILED", "good": "ok"}),
+        (["good"], 0, {"install": "ok", "good": "ok"}),
+        (["aside", "good"], 1, {"install": "ok", "aside": "FAILED", "good": "ok"}),
+        (["good", "misspelt"], 2, {}),
+    ],
+)
+def test_each_part_is_timed_and_any_failure_fails_the_script(asked, status, results):
+    command = ["bash", "-c", SCRIPT, "run", *asked]
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    assert done.returncode == status
+    assert dict(re.findall(r"-- (\w+) +\d+ s +(\w+)", done.stdout)) == results
+    assert "went on" not in done.stdout
 
 
 @pytest.mark.sweep_repeats
@@ -59,6 +103,11 @@ def test_the_whole_suite_is_collected_and_divided_among_the_parts(tmp_path):
 
     held = {(test.partition("::")[0], part) for test, part in parts.items()}
     assert {(file, part) for file, part in held if not may_hold(ROOT / file, part)} == set()
+
+    # A test that is thinned out keeps a short form in every run.
+    cures = [part for test, part in parts.items() if "::test_a_cure_is_honest[" in test]
+    assert cures[0] == "sweeps"
+    assert "long-sweeps" in cures
 
     # The default options and the environment both hide this part.
     selected = collect(tmp_path / "part.json", "--part", "slow-browser")
