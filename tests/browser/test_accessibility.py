@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.driver import JAPANESE_FIRST, OpenPage, screens_offered, settle, tab
 from tests.browser.tour import tour
+from tests.support.long_proofs import thinned
 
 pytestmark = pytest.mark.browser
 
@@ -71,7 +72,7 @@ def test_nothing_scrolls_sideways_on_a_laptop(open_page: OpenPage, language: str
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
-@pytest.mark.parametrize("size", [(390, 844), (320, 256)], ids=["phone", "400 percent"])
+@pytest.mark.parametrize("size", thinned([(390, 844), (320, 256)], 2), ids=["phone", "400 percent"])
 def test_the_advice_can_be_read_on_a_narrow_screen(
     open_page: OpenPage, language: str, size: tuple[int, int]
 ) -> None:

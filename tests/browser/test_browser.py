@@ -184,6 +184,7 @@ def test_hostile_names_are_text_and_fetch_nothing(open_page: OpenPage, tmp_path:
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
+@pytest.mark.slow  # test_accessibility.py checks every screen in each run
 def test_no_accessibility_rule_is_violated(open_page: OpenPage, language: str) -> None:
     # It reads a file without saying the encoding when it is imported, which other runs forbid.
     from axe_playwright_python.sync_playwright import Axe

@@ -21,6 +21,7 @@ from tests.browser.driver import (
     widget,
 )
 from tests.browser.tour import EXAMPLE
+from tests.support.long_proofs import thinned
 
 pytestmark = pytest.mark.browser
 
@@ -195,7 +196,7 @@ def test_a_list_and_a_window_close_with_escape(open_page: OpenPage) -> None:
 
 @pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.slow)])
 @pytest.mark.parametrize(
-    "place", ["welcome", "overview", "why", "workloads", "architecture", "hand-over"]
+    "place", thinned(["welcome", "overview", "why", "workloads", "architecture", "hand-over"], 3)
 )
 def test_the_focus_is_always_seen(open_page: OpenPage, place: str, theme: str) -> None:
     page = open_page("en", color_scheme=theme)

@@ -19,6 +19,7 @@ def row(user, text):
     return user.page.get_by_role("row").filter(has_text=text)
 
 
+@pytest.mark.slow
 def test_each_question_is_answered_within_three_clicks(open_page, language):
     user = User(open_page(language, answers=False), language)
     user.press("open-knowledge")
