@@ -114,6 +114,7 @@ def test_the_overview_of_a_few_clusters_is_sound(seed):
     check(assessed(random_platforms(seed, clusters=(2, 1 + seed), systems=6)), failures=8)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("seed", range(12))
 def test_the_overview_keeps_every_cluster_and_miss_when_its_rows_run_out(seed):

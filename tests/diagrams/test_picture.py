@@ -64,6 +64,7 @@ def test_a_design_of_200_workloads_at_four_sites_stays_sound():
     check(assessment_of(advise(large_design(), AS_OF)))
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("seed", range(12))
 def test_every_claim_holds_for_each_of_up_to_twenty_systems(seed):

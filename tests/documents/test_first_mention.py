@@ -146,6 +146,7 @@ def test_no_fixed_advice_leads_nowhere():
     assert "whole GPU" not in recommendations("gpu-advice")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_sizes_are_not_said_to_be_missing_where_all_are_given():
     assert "sizes are missing" not in report(advice_on("sql-and-exchange-two-sites"), "en")
@@ -163,6 +164,7 @@ def refusing_scenarios():
     return [(name, advice) for name, advice in advices if obstacles_to_design(advice)]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_refusal_has_the_sentence_of_a_rule_and_its_record(language):

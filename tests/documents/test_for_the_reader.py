@@ -71,6 +71,7 @@ def test_the_checks_see_faults():
     assert internal_names(r"host\_count, witness.share") == ["host_count", "witness.share"]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize(("name", "language"), [*zip(SAMPLE, LANGUAGES * 4, strict=True)])
 def test_a_report_is_for_its_reader(name, language):
     advice = advice_for(name)

@@ -172,6 +172,7 @@ def shape_of_the_twin(document: str, language: str) -> list[tuple[str, str, str]
     return shape(DOCUMENTS[document](twin_of_all(), language))
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @IN_TURN
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_documents_have_the_shape_of_their_twins(start: int, document: str, language: str) -> None:
@@ -181,6 +182,7 @@ def test_documents_have_the_shape_of_their_twins(start: int, document: str, lang
     assert "\r" not in text
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_still_open_has_the_shape_of_its_twin(language: str) -> None:
     """Of one site and workload: it takes long, and names are written as in the other texts."""
@@ -273,6 +275,7 @@ def test_the_physical_drawing_says_every_name(start: int, language: str) -> None
         assert " ".join(visible_single_line(name).split()) in " ".join(told.split())
 
 
+@pytest.mark.long_sweep
 def test_the_bundle_holds_files_that_every_system_takes() -> None:
     """Of one workload of each kind: pictures take long."""
     designs = [one.design for one in both(BATCHES[0])]

@@ -128,6 +128,7 @@ def check_recoveries(design, found, language):
 @pytest.mark.parametrize("language", ["en", "ja"])
 @pytest.mark.parametrize("design", DESIGNS, ids=str)
 class TestAgreement:
+    @pytest.mark.long_repeats(keep_every=5)
     def test_every_system_is_in_one_row_that_holds_for_it(self, design, language, form):
         check_recoveries(design, rendered(design, language, form)[1], language)
 

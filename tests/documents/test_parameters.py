@@ -72,6 +72,7 @@ def test_a_filled_sheet_gives_the_plan_its_values(language: str) -> None:
     assert to_fill_in([yokohama, okayama]) == set()
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_what_the_plan_needs_has_room_in_the_sheet() -> None:
     without_room = {}
@@ -178,6 +179,7 @@ def test_the_command_takes_a_filled_sheet(
     assert "is not a parameter sheet" in capsys.readouterr().err
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("changes", "cell", "reason"),

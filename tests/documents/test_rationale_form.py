@@ -352,6 +352,7 @@ def samples():
         yield recommended(random_estate(seed, 8, topology), AS_OF)
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rationale_keeps_the_form(language):
     for advice in samples():

@@ -67,6 +67,7 @@ def example(name: str) -> Advice:
     return advise(example_design(name), AS_OF)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", ["ja", "en"])
 @pytest.mark.parametrize("design", ["reference", "yes", "unknown"])
@@ -259,6 +260,7 @@ def at_random(seed: int) -> Advice:
     return advise(unknown_at(design, asked_places(design)[seed::9]) if seed % 2 else design, AS_OF)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:

@@ -74,6 +74,7 @@ def options_not_taken(advice, language):
     return "\n".join(["", "## 1", *all_options_not_chosen_table(context)])
 
 
+@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
 )

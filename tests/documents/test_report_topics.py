@@ -119,6 +119,7 @@ def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_
     assert "Depends on" in row["Why"]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_more_branches_of_the_same_kinds_add_no_row():
     def sizes(count):
@@ -210,6 +211,7 @@ def dangling(text):
     ]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_refers_to_nothing_that_it_does_not_contain(language):

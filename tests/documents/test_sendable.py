@@ -104,6 +104,7 @@ def longest(cell):
     return inf if cell.way.stays_down else cell.outage.worst
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.parametrize("seed", range(12))
 def test_a_part_that_stops_a_system_for_longer_than_a_host_is_on_page_one(seed):
     advice = random_advice(seed, 1 + seed * 5 % 20)

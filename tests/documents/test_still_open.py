@@ -34,6 +34,7 @@ def counted(advice: Advice, language: str) -> str:
     )
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_each_question_says_where_it_stands_and_what_hangs_on_it() -> None:
     text = """
@@ -98,6 +99,7 @@ def test_a_design_without_sites_and_workloads_has_nothing_to_choose() -> None:
     assert "環境" in told
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("example", ["guest-cluster-wish-2008r2", "fci-on-vhd-set-2019"])
 def test_asking_is_no_judgement(example: str, capsys: pytest.CaptureFixture[str]) -> None:

@@ -66,6 +66,7 @@ def template() -> bytes:
     return changed.getvalue()
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_word_document_says_what_the_report_says(language):

@@ -52,6 +52,7 @@ def with_names(names: tuple[str, ...]) -> Design:
     return Design({"project": names[0]}, sites, (), workloads)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_hearing_sheet_gives_the_design_that_it_was_made_of():
     batches = [HOSTILE_TEXTS[start : start + 9] for start in range(0, len(HOSTILE_TEXTS) - 1, 9)]

@@ -57,6 +57,7 @@ def test_it_is_told_with_its_place(case: BadInput) -> None:
         assert all(case.nearest in problem_text(told, language) for language in LANGUAGES)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_every_command_gives_2_and_a_line_for_each_problem(

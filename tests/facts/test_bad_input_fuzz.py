@@ -213,6 +213,7 @@ LINES = [
 STARTS = ["", "[", "{", "a: ", "schema: 1\nsites:\n"]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize(
     ("start", "line"),
     [

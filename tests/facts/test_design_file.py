@@ -214,6 +214,7 @@ def test_the_small_design_is_a_good_one() -> None:
     assert parse(small().replace("\n", "\r\n")).design == parse(small()).design
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_file_is_written_the_same_with_and_without_libyaml(
     monkeypatch: pytest.MonkeyPatch,

@@ -85,6 +85,7 @@ def test_one_bad_file_does_not_spoil_the_others() -> None:
     ]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_limits_are_told_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     many = "VM,CPU,Memory (GB)\n" + "".join(f"M{one},2,8\n" for one in range(MAX_MACHINES + 1))

@@ -135,6 +135,7 @@ def test_the_schema_of_designs_says_what_the_loader_says(
         assert (parse(json.dumps(data)).problems == ()) is good
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_advice_on_examples(path: Path) -> None:
@@ -180,6 +181,7 @@ def test_references_in_the_advice_lead_somewhere() -> None:
                 assert not rests or set(fact["reference"]) <= reasons | decisions | told
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("path", TOPICS, ids=lambda path: path.stem)
 def test_guidance(path: Path) -> None:

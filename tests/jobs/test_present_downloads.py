@@ -8,6 +8,7 @@ from tests.jobs.starts import padded_design
 from tests.support.screen_driver import ROOT, key
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_design_above_one_mebibyte_is_downloaded_as_it_is_now():
     with shown_page("en", padded_design(), "machines") as page:

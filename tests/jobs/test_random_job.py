@@ -12,6 +12,7 @@ from tests.jobs.starts import stored_design
 from tests.jobs.step_checks import fresh_advice
 
 
+@pytest.mark.long_repeats(keep_every=4)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(4))
 def test_a_short_job_holds_together(seed):

@@ -63,6 +63,7 @@ def cases(paths, mark):
     return [pytest.param(path, id=path.stem, marks=mark) for path in sorted(paths)]
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     "path",
     [

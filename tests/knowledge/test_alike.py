@@ -104,6 +104,7 @@ def test_everything_is_said_of_every_copy_and_reasons_name_the_first(seed: int) 
     assert any(name not in firsts for name in named)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("language", ["ja", "en"])
@@ -127,6 +128,7 @@ def test_a_site_and_a_workload_of_one_name_are_not_mistaken_for_each_other() -> 
     assert why(advice, "en", "platform/HQ").count("AA, HQ") > 0
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_what_is_remembered_changes_no_byte_in_any_thread() -> None:
     designs = [opened(seed) for seed in range(12)]

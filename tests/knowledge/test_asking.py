@@ -106,6 +106,7 @@ def test_a_rule_that_reads_an_answer_gives_it_another_reason() -> None:
     assert ("decision", "disk_format", 1) in {(one.kind, one.name, one.distance) for one in found}
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_no_reason_is_missing_that_some_advice_rests_on(full: bool) -> None:
     """Whatever an advice rests on an answer must be among what the question is asked for."""

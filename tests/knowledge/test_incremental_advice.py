@@ -112,6 +112,7 @@ CLICKS: tuple[Callable[[Design, random.Random], Design], ...] = (
 )
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("group", groups(4))
 def test_advice_after_a_click_is_the_advice_on_what_is_there_now(group: int, full: bool) -> None:

@@ -298,6 +298,7 @@ def marked() -> list[str]:
     ]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.usefixtures("nothing_weighed")
 def test_nothing_of_a_session_is_left_in_any_module() -> None:

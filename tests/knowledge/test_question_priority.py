@@ -302,6 +302,7 @@ def asks(design: Design, question: str) -> bool:
     return question in {item.point.question for item in found_for(design).asked}
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize("question", [HOUSE_RULE, "second_copy.site", "survive.site"])
 def test_what_turns_a_choice_by_itself_is_worth_asking(question: str) -> None:
     """The first two are never unknown in a file, and yet they may be unanswered."""

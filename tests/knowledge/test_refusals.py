@@ -69,6 +69,7 @@ WAYS = {
 }
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(("site", "workload", "refused", "way"), WAYS.values(), ids=WAYS)
 def test_the_plainest_way_out_comes_first(
@@ -268,6 +269,7 @@ TOLD = {
 }
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.sweep
 @pytest.mark.parametrize(("site", "workload", "reason", "remedy", "never"), TOLD.values(), ids=TOLD)
 def test_one_refusal_gives_the_reason_against_what_was_asked_and_a_remedy(

@@ -120,6 +120,7 @@ def check(advice):
         assert marked[State.OVERRULED] <= disputed
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_states_equal_the_activations_in_some_scenarios():
     for scenario in random.Random(1).sample(scenarios(), 6):

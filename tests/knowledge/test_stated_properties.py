@@ -121,6 +121,7 @@ def is_named(advice, text, point, value):
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", [1, 10])
 def test_every_stated_answer_changes_the_result_or_is_in_the_document(seed):

@@ -36,6 +36,7 @@ def told_of(name: str, language: str) -> str:
     return why(advice_on(name), language)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("name", SOME if FULL else SOME[::4])
 def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
@@ -57,6 +58,7 @@ def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
         assert ";;" not in told
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("name", SOME if FULL else SOME[::2])
 def test_both_languages_tell_the_same_statements(name: str) -> None:

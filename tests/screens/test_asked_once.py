@@ -139,6 +139,7 @@ def test_disk_space_that_is_typed_in_tb_stays_in_tb():
     )
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_new_storage_shows_one_percentage_with_its_planned_free_space():
     advice = recommended(HOSPITAL, AS_OF)

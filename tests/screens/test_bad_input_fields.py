@@ -104,6 +104,7 @@ def taken(state: State, place: Place, question: Question, text: str) -> Problem 
     return result
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("asked", ASKED, ids=lambda entry: f"{entry[0].entity}-{entry[1].id}")
 def test_whatever_is_typed_is_refused_or_harmless(
@@ -223,6 +224,7 @@ def test_a_second_copy_goes_when_its_workload_moves_there(state: State) -> None:
 # --- through the page itself
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_takes_hostile_names_and_shows_what_it_refuses(language: str) -> None:

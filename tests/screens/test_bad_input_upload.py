@@ -53,6 +53,7 @@ def problems_shown(at: AppTest) -> list[str]:
     return [first, *lines]
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_upload_is_refused_and_the_draft_stays(language: str) -> None:
@@ -107,6 +108,7 @@ def written(file: object, unanswered: object = ()) -> str:
     return json.dumps({"file": file, "unanswered": unanswered})
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:

@@ -43,6 +43,7 @@ def afresh(at):
     return recommended(parse(write(design_of(at))).design, at.session_state["advice"].as_of)
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_hospital_keeps_its_availability_group_by_the_primary_button(language):
@@ -106,6 +107,7 @@ def result(advice):
     return briefing.overall_status, briefing.systems, assessment.rows, assessment.order_items, risks
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= 3)) for seed in range(12)]

@@ -166,6 +166,7 @@ def test_what_cannot_be_mended_is_left_as_it_is(text: str) -> None:
     assert result.file in (text, "")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_bad_input_as_a_draft_ends_in_problems_or_a_design(case: BadInput) -> None:

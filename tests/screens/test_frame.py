@@ -169,6 +169,7 @@ def test_no_file_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch
     assert "download-word" in {button.key for button in at.download_button}
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -76,6 +76,7 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
                 yield resolved.question, (*(place or ("design",)), name)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
@@ -220,6 +221,7 @@ def test_renaming_a_site_takes_everything_along() -> None:
     assert {workload.answers["site"] for workload in design_of(at).workloads} == {"Head office"}
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_sites_come_with_links_and_go_with_them() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)

@@ -208,6 +208,7 @@ def test_many_clusters_are_summed_up_by_site():
     assert "**A**: 3 clusters of 2 + 3 + 4 hosts" in text
 
 
+@pytest.mark.long_sweep
 def test_an_assumed_daily_change_that_decides_is_asked_first():
     path = Path(__file__).parents[1] / "knowledge/assessment/recovery_designs/hospital.yaml"
     design = parse(path.read_text(encoding="utf-8")).design

@@ -48,6 +48,7 @@ def at_needs():
     return press(opened("en", LISTED, "locations", answers=False), "step-next")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_looking_at_every_screen_and_row_changes_nothing(language):

@@ -45,6 +45,7 @@ print("ready")
 """
 
 
+@pytest.mark.long_sweep
 def test_all_is_made_ready_beside_the_server_and_once() -> None:
     done = subprocess.run(
         [sys.executable, "-c", _MADE_READY],

@@ -141,6 +141,7 @@ def test_a_line_is_ordered_or_missing_but_never_both(changes, ordered):
     assert ("replica_mbps" in missing) != ordered
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(language):

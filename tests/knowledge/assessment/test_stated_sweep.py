@@ -120,6 +120,7 @@ def is_held(advice, question, value):
     )
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("is_pattern_stated", [True, False])
 def test_each_fact_of_a_site_in_operation_is_held_and_its_absence_is_named(is_pattern_stated):

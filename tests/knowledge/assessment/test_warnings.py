@@ -86,6 +86,7 @@ def test_every_effect_and_every_judging_row_has_a_case():
     ]
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.sweep
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["finding"])
 def test_the_row_is_lowered_and_that_of_the_twin_is_met(case):

@@ -143,6 +143,7 @@ def test_no_change_has_no_lines():
     ]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(seed):

@@ -74,6 +74,7 @@ def test_a_restart_of_2_to_6_minutes_is_rated_by_the_limit(outage, rating):
     assert method_rating(table.method_row(Event.HOST, "host-cluster")) is rating
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.sweep
 @pytest.mark.parametrize("outage", ["1 min", "4 min", "30 min", "4 h"])
 @pytest.mark.parametrize("product", ["sql-server", "exchange", "ad-domain-controller", "other"])

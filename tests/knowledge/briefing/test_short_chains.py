@@ -22,6 +22,7 @@ from tests.support.screen_driver import ROOT, example
 from tests.support.sized_designs import AS_OF
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(6))
 def test_every_option_has_a_short_chain_with_premises_first(seed):

@@ -178,6 +178,7 @@ def built(variant):
     )
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(9))
 def test_variants_differ_and_every_output_numbers_them_alike(seed):

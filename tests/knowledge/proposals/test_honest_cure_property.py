@@ -165,6 +165,7 @@ def identity(row):
     return (row.workload, row.event, row.measure) if row.workload else row.key
 
 
+@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= QUICK)) for seed in range(ALL)]
 )

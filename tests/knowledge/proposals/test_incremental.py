@@ -76,6 +76,7 @@ def result(proposal):
     return proposal.chosen, variants, as_data(proposal.advice), assessment_of(proposal.advice)
 
 
+@pytest.mark.long_sweep
 @pytest.mark.parametrize("seed", groups(8))
 def test_a_proposal_after_each_change_equals_a_fresh_one(seed):
     source = random.Random(seed)

@@ -366,6 +366,7 @@ def check_product(product, release):
                 assert_row_comes_true(methods, method)
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("release", thinned(RELEASES, 3))
 @each("product", ("sql-server", "exchange", "web-server"))

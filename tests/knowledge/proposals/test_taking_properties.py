@@ -35,6 +35,7 @@ def estate(seed):
     return random_estate(seed, machines, TOPOLOGIES[seed % len(TOPOLOGIES)])
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("seed", seeds(2, 6))
 def test_command_python_and_screen_agree_on_every_variant(seed, tmp_path, capsys):
     design = random_estate(seed, 2 + seed, TOPOLOGIES[seed % len(TOPOLOGIES)])
@@ -94,6 +95,7 @@ def test_a_cure_of_a_stated_design_meets_its_row_and_raises_no_unnamed_warning(s
         assert not [name for name in new if name not in text], text
 
 
+@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("seed", seeds(2, 12))
 def test_a_cure_of_a_proposed_design_meets_its_row(seed):
     for text, still_missed, _ in cures_taken(falling_short(seed), seed):
