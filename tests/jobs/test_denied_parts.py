@@ -8,6 +8,7 @@ from facts.design_file import parse
 from hyperv_ha_advisor import assess, report
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.parts import THIRD_PLACE
+from knowledge.search.changes import Point, design_with_changes
 from tests.jobs.step_checks import assert_survives_saving
 from tests.jobs.test_choosing_step import about, given, ordered, taken
 
@@ -102,3 +103,13 @@ def test_a_denied_part_that_is_put_back_opens_the_decision_and_carries_no_verdic
     assert [assess(own).status for own in (put_back, kept, confirmed)] == ["not-met"] * 2 + ["met"]
     assert about(kept, "mirror").is_made
     assert_survives_saving(kept)
+
+
+@pytest.mark.sweep
+def test_a_denied_product_goes_with_the_interval_that_implies_it():
+    design = two_sites("vendor-replication")
+    copied = [own.name for own in design.workloads if "wishes.second_copy" in own.answers]
+    intervals = [(Point("workload", (name,), "second_copy.interval"), 60) for name in copied]
+    denied = taken(design_with_changes(design, intervals), "vendor-copy", "deny")
+    assert copied
+    assert about(denied, "vendor-copy").is_made

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from facts.tiers import COPY_INTERVAL
 from knowledge.briefing.decision_kinds import Edit
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.provisos import Proviso
@@ -39,6 +40,8 @@ def _without_replication(blueprint: Blueprint, part: Part, denied: Proviso) -> I
         yield Point("site", (part.site,), "places.replication"), method
     for name in part.workloads:
         yield Point("workload", (name,), "wishes.second_copy"), None
+        if COPY_INTERVAL in blueprint.entities[name].answers:  # it implies such a product
+            yield Point("workload", (name,), COPY_INTERVAL), None
 
 
 def _without_third_place(blueprint: Blueprint, part: Part) -> Iterator[Edit]:
