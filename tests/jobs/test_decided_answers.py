@@ -120,6 +120,19 @@ def test_a_kept_option_holds_when_our_default_changes():
     assert about(fewer[1], "small-pool").is_made
 
 
+@pytest.mark.parametrize(
+    ("topic", "choice", "line"),
+    [
+        ("site-loss", "keep-local", "offsite: {backup: yes}"),
+        ("small-pool", "one-spare", "spare_hosts: 2"),
+    ],
+)
+def test_a_kept_option_yields_to_what_is_written_into_the_file(topic, choice, line):
+    kept = taken(released("thirteen-vms"), topic, choice)
+    edited = parse(write(kept).replace("- name: Main\n", f"- name: Main\n  {line}\n")).design
+    assert order(kept) != order(edited) == order(undecided(edited))
+
+
 def test_a_record_of_1_7_is_chosen_back_by_clearing_its_answers():
     for stem in ("unencrypted.changed", "unencrypted.changed.signed"):
         design = released(stem)

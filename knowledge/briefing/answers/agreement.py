@@ -29,9 +29,13 @@ class Agreement(StrEnum):
 def agreement_on(numbered: NumberedDecision, choices: Sequence[Choice]) -> Agreement:
     """Return how the current one of a decision's choices relates to our advice."""
     current = next(choice for choice in choices if choice.is_current)
-    if current.is_recommended:
+    return agreement_of(current, was_advised=numbered.is_made and numbered.reply.answer == ACCEPTED)
+
+
+def agreement_of(choice: Choice, *, was_advised: bool) -> Agreement:
+    """Return how a choice relates to today's advice."""
+    if choice.is_recommended:
         return Agreement.FOLLOWED
-    if current.is_acceptable:
+    if choice.is_acceptable:
         return Agreement.ACCEPTABLE
-    was_advised = numbered.is_made and numbered.reply.answer == ACCEPTED
     return Agreement.REVISED if was_advised else Agreement.NOT_FOLLOWED

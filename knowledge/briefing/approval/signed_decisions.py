@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from facts.sections.own_words import ACCEPTED, Reply, topic_of_id
 from facts.sections.signatures import Signature, key_from_words, words_of_key
 from knowledge.advice import Advice
-from knowledge.briefing.answers.agreement import Agreement
+from knowledge.briefing.answers.agreement import Agreement, agreement_of
 from knowledge.briefing.answers.replies import (
     NumberedDecision,
     numbered_decisions,
@@ -47,11 +47,7 @@ class SignedDecision:
         chosen = next((choice for choice in choices if choice.id == self.choice), None)
         if chosen is None:
             return Agreement.NOT_FOLLOWED
-        if chosen.is_recommended:
-            return Agreement.FOLLOWED
-        if chosen.is_acceptable:
-            return Agreement.ACCEPTABLE
-        return Agreement.REVISED if self.reply.answer == ACCEPTED else Agreement.NOT_FOLLOWED
+        return agreement_of(chosen, was_advised=self.reply.answer == ACCEPTED)
 
 
 def decisions_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:

@@ -8,10 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from facts.adoption import held_answers_not_overridden, may_be_adopted
+from facts.adoption import held_answers_not_overridden, holds_after_edit, may_be_adopted
+from facts.answers import BLANKS
 from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from facts.sections.chosen_answers import ChosenAnswer
+from facts.sections.own_words import Reply
 from facts.versions.recorded_choices import (
     Owner,
     design_agrees_with,
@@ -41,15 +43,20 @@ DOING_WITHOUT = {
 
 def decided_answers(design: Design) -> Decided:
     """Return what is decided and not answered otherwise since. The later decision wins."""
-    decided = dict(signed_architecture(design))
+    decided, owners = dict(signed_architecture(design)), owners_by_address(design)
     for _, reply in sorted(design.own_words.replies.items()):
         for own in reply.held if reply.held and design_agrees_with(design, reply) else ():
-            if own.question in by_id(own.entity):
+            holder = owners.get((own.entity, own.names))
+            if (
+                holder
+                and own.question in by_id(own.entity)
+                and not _is_kept_option_overruled(reply, own, holder.answers)
+            ):
                 decided.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
                     own, own.value
                 )
     found = {}
-    for owner, entity in owners_by_address(design).items():
+    for owner, entity in owners.items():
         if isinstance(entity, Entity) and (owner in decided or entity.adopted):
             answers = held_answers_not_overridden(entity, decided.get(owner, {}))
             adopted = held_answers_not_overridden(entity, entity.adopted)
@@ -57,6 +64,20 @@ def decided_answers(design: Design) -> Decided:
                 answers = {key: value for key, value in answers.items() if not may_be_adopted(key)}
             found[owner] = {**answers, **adopted}
     return {owner: answers for owner, answers in found.items() if answers}
+
+
+def _is_kept_option_overruled(
+    reply: Reply, held: ChosenAnswer, stated: Mapping[str, Value]
+) -> bool:
+    """Tell whether a site asks for more than a kept option, as after an edit of the file."""
+    if held.entity != "site" or reply.replaced_choice or not reply.topic:
+        return False
+    asked = [
+        key
+        for key, value in stated.items()
+        if value not in ("no", "none", "standalone", 1, *BLANKS)
+    ]
+    return not holds_after_edit(held.question, asked, is_workload=False)
 
 
 def proposals_of(design: Design, owner: Owner) -> Mapping[str, Value]:
