@@ -72,7 +72,9 @@ def pin(requirements: str, options: list[str]) -> None:
     with TemporaryDirectory() as folder:
         pins, files = Path(folder, requirements), Path(folder, "pylock.toml")
         # uv would keep the hashes of a pin as they are, and add none for a new Python.
-        pins.write_text(without_hashes(read_if_there(path)).removeprefix(APP), encoding="utf-8")
+        pins.write_text(
+            without_hashes(read_if_there(path)).removeprefix(APP), encoding="utf-8", newline="\n"
+        )
         subprocess.run([*resolving, "-o", pins], cwd=ROOT, check=True)
         subprocess.run([*compiling, "--no-deps", pins, "-o", files], cwd=ROOT, check=True)
         lock = tomllib.loads(files.read_text(encoding="utf-8"))

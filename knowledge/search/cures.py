@@ -10,8 +10,6 @@ from itertools import count
 from math import inf
 from operator import attrgetter
 
-from facts.question_bank import Value
-from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
@@ -25,7 +23,6 @@ from knowledge.search.candidate_backups import restore_limit_raised_until_met
 from knowledge.search.candidate_changes import (
     Changes,
     achievable_limit,
-    candidate_changes_for_row,
     is_shortage,
 )
 from knowledge.search.candidate_methods import (
@@ -34,8 +31,13 @@ from knowledge.search.candidate_methods import (
     refused_methods_with_way_out,
 )
 from knowledge.search.change_builders import site_change
-from knowledge.search.changes import Change, Point, answer_at, design_with_changes, places_in_design
+from knowledge.search.changes import Change, Point, design_with_changes, places_in_design
 from knowledge.search.cluster_sample import advice_on_cluster_sample
+from knowledge.search.cure_trials import (
+    allowed_candidate_changes,
+    cached_advice_after,
+    can_try_on_one_workload,
+)
 from knowledge.search.effort import METHOD, effort_of_changing
 from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.variant_search import OneCluster, two_site_clusters_for_workload
@@ -52,13 +54,10 @@ from knowledge.search.weakening import (
     requirement_key,
     sites_narrowed_to_building_loss,
 )
-from knowledge.tables.windows_releases import is_supported_and_not_near_end
-from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
 from knowledge.terms import ReasonStatus, Severity
 
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
 """The most trials for one row. The second applies to trials on much of a large design."""
-_MAX_KEPT = 4
 _MAX_RIVALS = 2
 _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 """The most methods to confirm for one row, and the most further trials after each method."""
@@ -204,7 +203,7 @@ def _cures_by_changing_answers(advice: Advice, row: Row) -> list[Cure]:
     start, trials = advice, MAX_LARGE_TRIALS
     if is_small_design(advice):
         trials = MAX_TRIALS
-    elif _can_try_on_one_workload(row, changes):
+    elif can_try_on_one_workload(row, changes):
         start, trials = (
             advise(design_reduced_to_workloads(advice, row.workload), advice.as_of, advice),
             MAX_TRIALS,
@@ -330,47 +329,6 @@ def _cures_by_joining_sites(advice: Advice, target: Row) -> Iterator[Cure]:
             yield replace(cure, one_cluster=joined)
 
 
-def _can_try_on_one_workload(row: Row, changes: Changes) -> bool:
-    """Tell whether it is enough to try the changes on the row's workload and its providers.
-
-    The changes for a shortage or a limit have to be tried on all VMs.
-    """
-    if row.event is Event.CORRUPTION:
-        return False
-    widens_link = any(point.question == "replica_mbps" for point in changes)
-    return bool(row.chain) and not is_shortage(row) and not widens_link
-
-
-def allowed_candidate_changes(advice: Advice, row: Row) -> Iterator[Changes]:
-    """Yield the candidate changes for a row that the user has not ruled out.
-
-    Answers that already have the wanted value are left out.
-    """
-    present = partial(answer_at, advice)
-    for least in candidate_changes_for_row(assessment_of(advice), row):
-        changes = {
-            point: _value_with_host_release_made_supported(advice, point, value)
-            for point, value in least.items()
-        }
-        new = {point: value for point, value in changes.items() if present(point).value != value}
-        if new and not any(is_stated_as_unavailable(present(point)) for point in new):
-            yield new
-
-
-def _value_with_host_release_made_supported(advice: Advice, point: Point, value: Value) -> Value:
-    """Return the value, with a host release raised to one whose support does not end soon.
-
-    The value of any other question is returned unchanged.
-    """
-    if point.question != "host_release" or value not in HOST_RELEASES:
-        return value
-    later = HOST_RELEASES[HOST_RELEASES.index(value) :]
-    return next(
-        (release for release in later if is_supported_and_not_near_end(release, advice.as_of)),
-        later[-1],
-    )
-
-
 def _search_least_effort_cure(
     advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: bool
 ) -> Cure | None:
@@ -413,23 +371,6 @@ def _search_least_effort_cure(
             seen.add(missed_row)
             queue_candidates(trial, missed_row, changes)
     return narrowing
-
-
-def cached_advice_after(advice: Advice, changes: Changes) -> Advice:
-    """Return the advice after the changes.
-
-    The latest results are cached, because many rows share a change to their site. Changes to a
-    workload are not cached.
-    """
-    if any(point.entity == "workload" for point in changes):
-        return advice_after(advice, changes.items())
-    recent: dict[Hashable, Advice] = advice.once("trials of cures", dict)
-    key = frozenset(changes.items())
-    trial = recent.pop(key, None)
-    recent[key] = trial = trial or advice_after(advice, changes.items())
-    for old in [*recent][:-_MAX_KEPT]:
-        recent.pop(old, None)
-    return trial
 
 
 def firm_warnings(advice: Advice) -> Iterator[Noted]:

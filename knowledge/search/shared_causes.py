@@ -18,7 +18,10 @@ from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL
 from knowledge.estate.planning.offsite import AGE
 from knowledge.search.changes import Change, Point
-from knowledge.search.cures import Cure, allowed_candidate_changes, cure_for_row
+from knowledge.search.cure_trials import (
+    allowed_candidate_changes,
+)
+from knowledge.search.cures import Cure, cure_for_row
 from knowledge.search.trials import MISSED, is_small_design
 
 _INTERVALS = (COPY_INTERVAL, INTERVAL, LOG_INTERVAL, AGE)

@@ -13,7 +13,10 @@ from knowledge.estate.assessment.model import Row
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, design_with_changes
 from knowledge.search.comparison.protection import Loss, lost_protection
-from knowledge.search.cures import Cure, cached_advice_after, cure_for_row
+from knowledge.search.cure_trials import (
+    cached_advice_after,
+)
+from knowledge.search.cures import Cure, cure_for_row
 from knowledge.search.fix_ranking import orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import has_inherited_results, lasting

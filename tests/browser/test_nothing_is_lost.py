@@ -71,13 +71,19 @@ def half_a_second_after(page: Page, count: str) -> None:
 # --- what ends: the browser, the server, the tab, the page
 
 
+few_and_all_rounds = pytest.mark.parametrize(
+    "rounds", [3, pytest.param(ROUNDS, marks=pytest.mark.slow)]
+)
+
+
+@few_and_all_rounds
 def test_a_browser_killed_after_an_answer_has_it(
-    browser: Browser, address: str, tmp_path: Path
+    browser: Browser, address: str, tmp_path: Path, rounds: int
 ) -> None:
     kept = KeptBrowser(browser.browser_type, tmp_path)
     page = kept.open(address)
     there = []
-    for count in counts():
+    for count in counts()[:rounds]:
         answer_quickly(page, HOSTS["en"], count)
         half_a_second_after(page, count)
         kept.kill()
@@ -85,15 +91,16 @@ def test_a_browser_killed_after_an_answer_has_it(
         if shows(page, HOSTS["en"], count):
             there.append(count)
     kept.close()
-    assert there == counts()
+    assert there == counts()[:rounds]
 
 
-def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> None:
+@few_and_all_rounds
+def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext, rounds: int) -> None:
     with killed_server() as server:
         page = contexts(LOCALES["en"]).new_page()
         page.goto(server.address)
         there = []
-        for count in counts():
+        for count in counts()[:rounds]:
             answer_quickly(page, HOSTS["en"], count)
             half_a_second_after(page, count)
             server.kill()
@@ -104,7 +111,7 @@ def test_a_server_killed_after_an_answer_loses_nothing(contexts: NewContext) -> 
             settle(page)
             if shows(page, HOSTS["en"], count):
                 there.append(count)
-        assert there == counts()
+        assert there == counts()[:rounds]
         assert len(drafts_in(page)) == 1
 
 

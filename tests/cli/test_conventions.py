@@ -82,6 +82,8 @@ def test_the_variant_asked_for_is_signed_and_later_compared(run):
     assert "Nothing has changed" in run(f"compare d.yaml --as-of {DATE}")[1]
     assert "You have taken variant 2" in run(f"propose d.yaml --as-of {DATE}")[1]
     DESIGN.write_bytes(DESIGN.read_bytes() + b"house_rules: {combined_clustering: allow}\n")
+    assert "You have taken variant 2" in run(f"propose d.yaml --as-of {DATE}")[1]
+    DESIGN.write_bytes(DESIGN.read_bytes() + b"released: 1\n")
     assert "--variant 2 selects it" in run(f"json d.yaml --as-of {DATE}")[2]
 
 

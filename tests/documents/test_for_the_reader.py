@@ -131,7 +131,8 @@ def test_the_title_of_a_variant_names_both_sites():
 def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built():
     workload = "  - {name: DB, site: S, product: sql-server, deployment: fci}"
     advice = recommended(advised(CLUSTER + workload).design, AS_OF)
-    assert any("two layers" in row["We recommend"] for row in decisions(report(advice, "en")))
+    (row,) = (row for row in decisions(report(advice, "en")) if "two layers" in row["Alternative"])
+    assert row["We recommend"].startswith("The host cluster alone.")
 
 
 def test_a_campus_cluster_is_not_called_stretched():

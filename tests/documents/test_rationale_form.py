@@ -303,7 +303,7 @@ def test_support_that_ends_within_a_year_has_to_be_arranged_for():
     """Windows Server 2016 is supported until 12 January 2027, and 2019 two years longer."""
     site, lab = "{name: S, host_release: 2025}", "name: Lab, site: S, product: other, guest_system:"
     soon, later = (report(from_text(site, f"{lab} {year}"), "en") for year in (2016, 2019))
-    assert "2027. Upgrade Lab" in chapter(soon, "To arrange beforehand")
+    assert "2027. Upgrade Lab" in chapter(soon, "Main risks")
     assert "Upgrade Lab" not in later
 
 

@@ -14,7 +14,10 @@ from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.changes import Change
-from knowledge.search.cures import MAX_TRIALS, allowed_candidate_changes
+from knowledge.search.cure_trials import (
+    allowed_candidate_changes,
+)
+from knowledge.search.cures import MAX_TRIALS
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.shared_causes import strictest_change_per_answer
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss

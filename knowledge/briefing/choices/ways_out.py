@@ -20,7 +20,10 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
 from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
-from knowledge.search.cures import allowed_candidate_changes, firm_warnings
+from knowledge.search.cure_trials import (
+    allowed_candidate_changes,
+)
+from knowledge.search.cures import firm_warnings
 from knowledge.search.trials import (
     MAX_WHOLE_MACHINES,
     MISSED,
