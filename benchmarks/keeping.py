@@ -1,7 +1,7 @@
 """Keep on a decision against a click that only changes the tab, in a design with hard misses.
 
-Both clicks end on the overview with its decisions open. They are taken in turns, once for each
-decision, after the first search.
+Both clicks end on the overview with its decisions open. They are taken in turns, on seven
+decisions, after the first search.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from benchmarks.figures import Figure, ratio_figure
 from benchmarks.harness import clicked_designs, pages, servers
 from tests.browser import driver
 
-_WORKLOADS, _PATIENCE_MS = 8, 600_000
+_WORKLOADS, _ROUNDS, _PATIENCE_MS = 4, 7, 600_000
 
 
 def figures() -> Iterator[Figure]:
@@ -34,7 +34,7 @@ def figures() -> Iterator[Figure]:
         driver.widget(page, "close-decisions").wait_for(timeout=_PATIENCE_MS)
         driver.settle(page)
         keep, rounds = page.get_by_role("button", name="Keep", exact=True), []
-        for _ in range(keep.count()):
+        for _ in range(min(keep.count(), _ROUNDS)):
             kept = pages.clicked(page, keep.first)
             driver.tab(page, "machines", "en")
             tab = pages.clicked(page, page.get_by_role("tab", name="Overview", exact=True))

@@ -281,3 +281,19 @@ def test_keeping_repeats_no_search_and_loses_nothing(stem, monkeypatch):
         > design.own_words.replies.keys()
     )
     assert proposal_of(advice).choose(1).given.own_words == design.own_words
+
+
+def test_a_refused_workload_may_have_the_name_of_the_recovery_site():
+    text = """
+schema: 1
+as_of: 2027-01-01
+sites:
+- {name: Main, host_release: 2025, guests_use_iscsi: yes, vsphere: {leaving: yes, reused: yes}}
+- {name: Accounts, role: dr, host_release: 2025}
+workloads:
+- {name: APP, site: Main, product: sql-server, deployment: fci, processors: 2, memory: 8,
+   disk_gb: 90, guest_storage: {virtual-fibre-channel: yes}, fibre_channel_paths: equal,
+   wishes: {replica_authentication: kerberos}}
+- {name: DC, site: Main, product: ad-domain-controller, processors: 2, memory: 8, disk_gb: 90}
+"""
+    assert storage(parse(text).design) == storage(parse(text.replace("APP", "Accounts")).design)

@@ -199,7 +199,7 @@ def _is_beaten_by_simpler_variant(pattern: DesignPattern, family: Sequence[Varia
 def _could_other_san_remove_obstacle(obstacle: Obstacle, design: Design) -> bool:
     """Return whether another kind of SAN at an open site could remove the obstacle."""
     sites = {site.name for site in sites_with_open_platform(design)}
-    if any(site.name == obstacle.name for site in design.sites):
+    if obstacle.subject == "site":
         return obstacle.name in sites
     answers = design.workload(obstacle.name).answers
     needs_fc = obstacle.option == _VIRTUAL_FC or (

@@ -219,11 +219,12 @@ def _sites_receiving_cluster_volumes(advice: Advice) -> set[str]:
 def _is_copy_or_recovery_site_refused(advice: Advice) -> bool:
     """Return whether the rules refuse a copy or a recovery site; shared storage there may help."""
     blueprint, design = blueprint_of(advice), advice.design
-    recovery = {site.name for site in design.sites if is_recovery_site(design, site)}
+    sites = {site.name for site in design.sites if is_recovery_site(design, site)}
+    recovery = {("site", name) for name in sites}
     recovery |= {
-        name for name, workload in blueprint.workloads.items() if workload.site in recovery
+        ("workload", name) for name, own in blueprint.workloads.items() if own.site in sites
     }
     return any(
-        obstacle.name in recovery or obstacle.decision.startswith("second_copy")
+        (obstacle.subject, obstacle.name) in recovery or obstacle.decision.startswith("second_copy")
         for obstacle in blueprint.obstacles
     )

@@ -22,6 +22,7 @@ from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, com
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
+from knowledge.search.lasting_results import lasting
 from knowledge.text.answer_changes import join_actions
 from knowledge.text.briefing import risks
 from knowledge.text.catalogue import first_existing_phrase, join_with_catalogue_separators, phrase
@@ -197,7 +198,7 @@ def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> 
     """Return one decision with its choices in words."""
     words, decision = _DecisionWriter(advice, language), numbered.decision
     choices = tuple(
-        _choice_text(words, numbered, choice) for choice in options_of(advice, numbered)
+        _cached_choice_text(words, numbered, choice) for choice in options_of(advice, numbered)
     )
     first, caveats = choices[0], []
     if not (
@@ -239,6 +240,22 @@ def _reason_text(words: _DecisionWriter, decision: kinds.Decision, choice: kinds
             "trades.why.required", language, what=what, whom=words.name_subjects_of_rows([row])
         )
     return phrase(f"trades.why.{choice.reason.circumstance or decision.topic}", language)
+
+
+def _cached_choice_text(
+    words: _DecisionWriter, numbered: NumberedDecision, choice: kinds.Choice
+) -> ChoiceText:
+    """Wording a fix takes trials, which keeping another decision should not repeat."""
+    advice, decision = words.advice, numbered.decision
+    if not isinstance(decision, kinds.Refused | kinds.Missed):
+        return _choice_text(words, numbered, choice)
+    state = (
+        numbered.is_made,
+        decision.is_postponed,
+        effect_of_choice(advice, numbered, choice) is None,
+    )
+    key = f"text of {numbered.id} {choice.id} {state} {words.language}"
+    return lasting(advice, key, lambda: _choice_text(words, numbered, choice))
 
 
 def _choice_text(
