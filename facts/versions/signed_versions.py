@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from weakref import WeakKeyDictionary
 
 from facts.design import Design, Entity
@@ -48,3 +49,14 @@ def site_as_last_signed(design: Design, name: str) -> Entity | None:
         if now.name == name and was.name not in names and same_role:
             return was
     return None
+
+
+def without_versions_of_withdrawn_choices(design: Design) -> Design:
+    """Return the design without its latest signatures, as far as a choice in them was withdrawn."""
+    standing = {(reply.topic, reply.choice) for reply in design.own_words.replies.values()}
+    while design.signed and (signed := design_stored_in_signature(design.signed[-1])):
+        chosen = (own for own in signed.own_words.replies.values() if own.has_changed_design)
+        if standing.issuperset((own.topic, own.choice) for own in chosen):
+            break
+        design = replace(design, signed=design.signed[:-1])
+    return design

@@ -297,3 +297,9 @@ workloads:
 - {name: DC, site: Main, product: ad-domain-controller, processors: 2, memory: 8, disk_gb: 90}
 """
     assert storage(parse(text).design) == storage(parse(text.replace("APP", "Accounts")).design)
+
+
+def test_the_larger_servers_of_a_signed_choice_go_with_it():
+    design = released("thirteen-vms")
+    two = signed_copy(taken(design, "small-pool", "two-hosts"))
+    assert order(taken(two, "small-pool", "one-spare")) == order(design)

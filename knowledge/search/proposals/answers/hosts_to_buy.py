@@ -21,7 +21,10 @@ from facts.host_catalogue import hard_disk_versions_of_models, host_catalogue_of
 from facts.hosts.memory import INSTALLED, stated_host_memory_gb, with_derived_memory_for_vms
 from facts.question_bank import UNKNOWN, Value, by_id
 from facts.releases import HOST_RELEASES
-from facts.versions.signed_versions import site_as_last_signed
+from facts.versions.signed_versions import (
+    site_as_last_signed,
+    without_versions_of_withdrawn_choices,
+)
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.listed import lacks_figures_to_size_hosts
 from knowledge.estate.blueprint.model import Cluster
@@ -289,6 +292,7 @@ def _sizing_terms_for_site(
 
 def _last_signed_cluster_plan(design: Design, site: Entity) -> Plan:
     """Return the clusters to be bought for a site in the last signed design; empty if none."""
+    design = without_versions_of_withdrawn_choices(design)  # their models were sized for those
     signed = site_as_last_signed(design, site.name)
     if signed is None or not hosts_are_to_be_bought(signed):
         return ()
