@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from documents.chapters.changes import decisions_as_signed
@@ -100,36 +100,42 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
         for text in texts
     )
 
-    def title_of(text: DecisionText) -> str:
-        if own := signed.get(text.numbered.id):
-            return _MADE if own.is_made else _LEFT_OPEN
-        return _MADE if text.numbered.is_made else still_open
-
     for title in (_MADE, _LEFT_OPEN, still_open):
-        rows = [
-            _Row(
-                text.numbered.number,
-                _made_decision_cells(context, text, signed.get(text.numbered.id))
-                if title == _MADE
-                else _open_decision_cells(context, text, marks_design=not is_followed),
-                text.numbered.reply.remark,
-            )
-            for text in texts
-            if title_of(text) == title
-        ]
-        rows += (
-            _row_no_longer_raised(context, own)
-            for own in signed.values()
-            if own.today is None and title == (_MADE if own.is_made else _LEFT_OPEN)
-        )
-        if rows:
+        listed = [text for text in texts if _table_title(text, signed, still_open) == title]
+        if rows := [*_table_rows(context, title, listed, signed, marks_design=not is_followed)]:
             yield from _table(context, title, rows)
-    has_open = any(title_of(text) != _MADE for text in texts)
+    has_open = any(_table_title(text, signed, still_open) != _MADE for text in texts)
     if has_open and is_followed:
         yield context.text("deciding.followed")
     is_older_signature = as_signed is not None and not is_recorded
     if is_older_signature and (has_open or briefing_of(context.advice).conditions):
         yield context.text("approval.not-recorded")
+
+
+def _table_title(text: DecisionText, signed: Mapping[str, SignedDecision], still_open: str) -> str:
+    if own := signed.get(text.numbered.id):
+        return _MADE if own.is_made else _LEFT_OPEN
+    return _MADE if text.numbered.is_made else still_open
+
+
+def _table_rows(
+    context: Context,
+    title: str,
+    texts: Sequence[DecisionText],
+    signed: Mapping[str, SignedDecision],
+    *,
+    marks_design: bool,
+) -> Iterator[_Row]:
+    """Yield the rows of today's decisions, and then of those that only the signature has."""
+    for text in texts:
+        if title == _MADE:
+            cells = _made_decision_cells(context, text, signed.get(text.numbered.id))
+        else:
+            cells = _open_decision_cells(context, text, marks_design=marks_design)
+        yield _Row(text.numbered.number, cells, text.numbered.reply.remark)
+    for own in signed.values():
+        if own.today is None and title == (_MADE if own.is_made else _LEFT_OPEN):
+            yield _row_no_longer_raised(context, own)
 
 
 def _made_decision_cells(

@@ -93,12 +93,9 @@ def _targets_of_unknown_earlier_value(
     )
 
 
-def _decision_before_choice(advice: Advice, numbered: NumberedDecision) -> Decision | None:
-    before, made, reply = (
-        advice_before_choice(advice, numbered.id),
-        numbered.decision,
-        numbered.reply,
-    )
+def _matching_decision(before: Advice, numbered: NumberedDecision) -> Decision | None:
+    """Return the decision of another advice with the same id, or else on the same subjects."""
+    made, reply = numbered.decision, numbered.reply
     find = customer_decisions_for if made.topic in CURED_TOPICS else decisions_besides_misses
     subjects = set(reply.sites or reply.workloads)
     alike = (
@@ -110,11 +107,17 @@ def _decision_before_choice(advice: Advice, numbered: NumberedDecision) -> Decis
         or subjects.intersection(own.sites or own.workloads)
         or not (subjects or own.sites or own.workloads)
     )
-    raised = min(
+    return min(
         alike,
         key=lambda own: (own.id != numbered.id, set(own.sites or own.workloads) != subjects),
         default=None,
     )
+
+
+def _decision_before_choice(advice: Advice, numbered: NumberedDecision) -> Decision | None:
+    made, reply = numbered.decision, numbered.reply
+    before = advice_before_choice(advice, numbered.id)
+    raised = _matching_decision(before, numbered)
     if (entry := trades_by_topic().get(made.topic)) is None:
         return raised and replace(raised, is_postponed=False)
     first, restating = next(iter(entry.choices.items()))

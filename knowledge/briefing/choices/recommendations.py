@@ -45,17 +45,11 @@ def recommendation_for(
             case Circumstance.REQUIRED:
                 return any(name in needs for name in names)
             case Circumstance.TEST_SYSTEMS:
-                design = advice.design
-                return {environment_of(design, design.workload(name)) for name in names} == {
-                    TESTING
-                }
+                return _are_test_systems(advice, names)
             case Circumstance.TINY_SITE:
                 return all(_can_wait_for_a_switch(advice, site) for site in sites)
             case Circumstance.SINGLE_HOST:
-                homes = sites_of(advice, names)
-                return all(
-                    [own.hosts for own in blueprint.clusters_at(site)] == [1] for site in homes
-                )
+                return _have_one_host_each(blueprint, sites_of(advice, names))
             case Circumstance.LARGE_RECOVERY_SITE:
                 most = figure(RECOVERY_SITE, "machines")
                 return any(_count_copies_at(blueprint, site) > most for site in sites)
@@ -67,6 +61,15 @@ def recommendation_for(
                 return True
 
     return next(own for own in entry.recommendations if applies(own.circumstance))
+
+
+def _are_test_systems(advice: Advice, workloads: Sequence[str]) -> bool:
+    design = advice.design
+    return {environment_of(design, design.workload(name)) for name in workloads} == {TESTING}
+
+
+def _have_one_host_each(blueprint: Blueprint, sites: Sequence[str]) -> bool:
+    return all([own.hosts for own in blueprint.clusters_at(site)] == [1] for site in sites)
 
 
 def _can_wait_for_a_switch(advice: Advice, name: str) -> bool:
