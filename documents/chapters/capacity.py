@@ -327,7 +327,7 @@ def _link_bandwidth_rows(context: Context) -> Iterator[list[str]]:
         ends = {"source": context.display_names(sources, "site"), "target": escape(load.target)}
         available, use = context.text("load.not-stated.line"), "–"
         if load.is_to_order:
-            available = context.text("load.ordered", amount=f"{load.most:,} Mbps")
+            available = context.text("load.ordered", amount=f"{load.available:,.0f} Mbps")
         elif load.available:
             available, use = (
                 f"{load.available:,.0f} Mbps",

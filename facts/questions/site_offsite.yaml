@@ -91,8 +91,8 @@
   label: {en: "New storage for the backup copy", ja: "バックアップのコピーの新規保管先"}
   title: {en: "Where is new storage for a copy of the backups placed?", ja: "バックアップのコピーの保管先を、どこに新設しますか"}
   help:
-    en: "If empty, it is proposed for a planned site that has an off-site backup, or a new backup store and a second site. Answering no to the off-site backup rules it out."
-    ja: "空欄の場合、計画中のサイトでは、遠隔地バックアップを使用するとき、またはバックアップ保管先を新設し別のサイトもあるときに提案します。遠隔地バックアップが「いいえ」の場合は調達しません。"
+    en: "If empty, it is proposed for a planned site that has an off-site backup, or a new backup store and a second site, or that would lose production data in a disaster. Answering no to the off-site backup rules it out."
+    ja: "空欄の場合、計画中のサイトでは、遠隔地バックアップを使用するとき、バックアップ保管先を新設し別のサイトもあるとき、または被災すると本番データが失われるときに提案します。遠隔地バックアップが「いいえ」の場合は調達しません。"
 - id: offsite.new_line
   states: line
   kind: word

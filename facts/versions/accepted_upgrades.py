@@ -1,6 +1,6 @@
-"""The link upgrades that were accepted and signed in release 1.6.
+"""The links and off-site storage that an earlier release ordered and that were signed.
 
-That release ordered a faster link without planning its speed, so only the signature shows it.
+Releases 1.6 and 1.7 ordered a faster link without storing its speed; only the signature shows it.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from facts.design import Design
 from facts.sections.own_words import ACCEPTED, topic_of_id
+from facts.sections.prices import Kind
 from facts.sections.signatures import Signature
 from facts.versions.signed_versions import design_stored_in_signature, site_as_last_signed
 
@@ -17,7 +18,7 @@ _SPEED = "replica_mbps"
 
 def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     """Tell whether the signed order replaces a link, and nobody has changed its speed since."""
-    if not (design.signed and _has_fix_accepted_in_1_6(design)):
+    if not any(signed_quantity(design, Kind.LINE, end) for end in (site, other)):
         return False
     signature = design.signed[-1]
     signed = design_stored_in_signature(signature)
@@ -25,18 +26,33 @@ def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     if signed is None or len(ends) != len((site, other)):
         return False
     was, now = signed.link(*ends), design.link(site, other)
-    was_too_slow = any(
+    was_too_slow = _has_fix_accepted_in_1_6(design) and any(
         "/bandwidth/" in key and key.endswith(f", {was.name}") and not result.startswith("met")
         for key, result in signature.assessed
     )
-    was_ordered = any(f"line// {end}" in dict(signature.ordered) for end in ends)
+    was_raised_for_backup = any(
+        signed.site(end).answers.get("offsite.new_store") == "second-site" for end in ends
+    )
     is_same = was.answers.get(_SPEED) == now.answers.get(_SPEED) and _SPEED not in now.today
-    return was_too_slow and was_ordered and is_same
+    return is_same and (was_too_slow or (was_raised_for_backup and _was_signed_before_1_8(design)))
+
+
+def _was_signed_before_1_8(design: Design) -> bool:
+    return any(signature.ordered and not signature.concluded for signature in design.signed)
+
+
+def signed_quantity(design: Design, kind: Kind, site: str) -> int:
+    """Return how much of an item without a model is signed for a site, if 1.7 or older began it."""
+    if not _was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
+        return 0
+    count = dict(design.signed[-1].ordered).get(f"{kind}// {signed.name}", "").partition(" ")[0]
+    return int(count) if count.isdecimal() else 0
 
 
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:
-    """Return a design that is judged apart from its signatures, with the one its order needs."""
-    return replace(design, signed=signatures[-1:]) if _has_fix_accepted_in_1_6(design) else design
+    """Return a design that is judged apart from its signatures, with those its order needs."""
+    signed = replace(design, signed=signatures)
+    return signed if _was_signed_before_1_8(signed) else design
 
 
 def _has_fix_accepted_in_1_6(design: Design) -> bool:

@@ -203,7 +203,10 @@ def _collect_assumptions(advice: Advice) -> tuple[Assumption, ...]:
 
 
 def _doubted_defaults(blueprint: Blueprint) -> Iterator[tuple[Statement, str]]:
-    """Yield the defaults, with their subjects, that signs of data outside the VMs contradict."""
+    """Yield the defaults, with their subjects, that the blueprint contradicts."""
+    for name, site in blueprint.sites.items():
+        if site.backup.offsite:
+            yield Default("offsite.backup", "no"), name
     keys = (fact.key for fact in blueprint.statements.displaced_facts)
     names = [key.name for key in keys if key.question in ATTACHED_STORAGE]
     names += (name for own in conditions_on_outside_data(blueprint) for name in own.workloads)

@@ -170,8 +170,8 @@ class Trade(Decision):
 
     @property
     def current(self) -> str:
-        """The id of the choice that is the design as it stands."""
-        return next(choice.id for choice in self.choices if choice.is_current)
+        """The id of the choice that is the design as it stands; ``ACCEPT`` if its sites differ."""
+        return next((choice.id for choice in self.choices if choice.is_current), ACCEPT)
 
     @property
     def alternatives(self) -> list[Choice]:

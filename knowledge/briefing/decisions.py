@@ -26,6 +26,7 @@ from knowledge.estate.assessment.answered_conditions import (
     asked_conditions,
     condition_facts,
     condition_topic,
+    has_proposed_lead_time,
 )
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
 from knowledge.estate.assessment.conditions import Condition
@@ -149,6 +150,8 @@ def _decisions_on_conditions(advice: Advice) -> Iterator[kinds.Conditional]:
         if asked.choice != ASSUME or condition.is_advice or condition.proviso in relied_on:
             is_part = len(condition.sites) < len(asked.whole.sites)
             whole = decision_on(asked.whole, ASSUME) if is_part else None
+            if has_proposed_lead_time(advice, condition):
+                whole = replace(decision_on(asked.whole, ASSUME), facts=(None, *asked.whole.sites))
             yield replace(
                 decision_on(condition, asked.choice), reply_id=asked.reply_id, whole=whole
             )

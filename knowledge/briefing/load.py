@@ -9,10 +9,13 @@ from math import ceil
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.checks.load import required_load_cases
+from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT, Usage
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
+from knowledge.estate.capacity.backup_store import BITS
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
@@ -105,3 +108,19 @@ def gives_link_barely_enough_speed(briefing: Briefing, change: PlannedChange) ->
         for load, sources in source_sites_by_link_load(briefing).items()
         for source in sources
     )
+
+
+def unordered_backup_bandwidths(blueprint: Blueprint, condition: Condition) -> dict[str, int]:
+    """Return the Mbps to ``send`` and to ``restore`` of a required copy at a third place."""
+    copies = [
+        copy
+        for site in condition.sites
+        if condition.proviso is Proviso.RESTORE_HOSTS
+        if (copy := blueprint.sites[site].backup.offsite) and not copy.place.site
+    ]
+    rates = (copy.restore_mb_s or 0 for copy in copies if copy.restore_mbps)
+    needs = {
+        "restore": max(rates, default=0) * BITS,
+        "send": max((copy.send_mbps for copy in copies), default=0),
+    }
+    return {purpose: mbps for purpose, mbps in needs.items() if mbps}

@@ -10,12 +10,12 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT
 from knowledge.estate.blueprint.model import Cluster
-from knowledge.estate.capacity.backup_lines import backup_mbps_between
 from knowledge.estate.capacity.configurations import (
     memory_for_machines,
     memory_gb_for_s2d_cache,
     memory_to_install,
 )
+from knowledge.estate.capacity.replication import next_sold_mbps
 from knowledge.estate.planning.offsite import BANDWIDTH
 from knowledge.search.change_builders import Changes, link_change, site_change
 from knowledge.search.changes import Point
@@ -33,11 +33,10 @@ def changes_for_missed_capacity(
     """Yield the alternative changes that add the resource which a row finds too small."""
     values, hosts = dict(row.values), cluster.hosts or 0
     if row.measure is Measure.BANDWIDTH and not row.link:
-        yield site_change(cluster, BANDWIDTH, row.required or 1)
+        yield site_change(cluster, BANDWIDTH, next_sold_mbps(row.required or 1))
     elif row.measure is Measure.BANDWIDTH:
         link = next(link for link in assessment.blueprint.links.values() if link.name == row.link)
-        backups = backup_mbps_between(assessment.blueprint, *link.between)
-        yield link_change(link, "replica_mbps", (row.required or 1) + backups)
+        yield link_change(link, "replica_mbps", next_sold_mbps(row.required or 1))
     elif row.measure is Measure.PROCESSORS:
         yield site_change(cluster, "host_cores", round_up_to_orderable_cores(int(values["cores"])))
     elif row.measure is Measure.MEMORY:

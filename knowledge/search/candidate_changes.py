@@ -20,11 +20,10 @@ from knowledge.estate.assessment.checks.denials import (
     denials_affecting_row,
     is_status_set_by_denial,
 )
-from knowledge.estate.assessment.checks.offsite import offsite_restore_throughput_needed
 from knowledge.estate.assessment.checks.support import CANNOT_START, host_release_needed
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL
+from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL, NEW_STORE
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
@@ -33,6 +32,7 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.estate.capacity.offsite_restores import offsite_restore_throughput_needed
 from knowledge.estate.capacity.site_capacity import min_cores_to_start_vm
 from knowledge.estate.licensing.sql import ENTERPRISE
 from knowledge.estate.planning.guest_groups import is_group_on_linux
@@ -467,14 +467,17 @@ def _changes_to_offsite_copy(
     cluster, copy = blueprint.clusters[workload.cluster], workload.offsite
     if workload.disks_bar_azure:
         yield workload_change(workload.name, AZURE_DISKS, "within")
+    place = blueprint.sites[cluster.site].backup.copy_place
+    if copy and copy.is_backup and place and place.site:  # the link may be what is too slow
+        yield site_change(cluster, NEW_STORE, "third-place")
     if copy is None:
         if row.required is None:
             yield site_change(cluster, "offsite.backup", "yes")
     elif copy.is_backup and row.measure is Measure.RPO:
         hours = max(1, (row.required or 0) // HOUR_S)
         changes = site_change(cluster, AGE, hours)
-        if copy.backup_interval_s > hours * HOUR_S:
-            changes |= site_change(cluster, INTERVAL, hours)
+        if copy.backup_interval_s >= hours * HOUR_S:  # the transfer takes time too
+            changes |= site_change(cluster, INTERVAL, max(1, hours // 2))
         yield changes
     elif throughput := offsite_restore_throughput_needed(blueprint, cluster.site, copy.lead_s or 0):
         yield site_change(cluster, THROUGHPUT, throughput)

@@ -58,6 +58,7 @@ class TradeEntry:
     recommend: Recommendation
     unless: Sequence[Recommendation] = ()
     acceptable: Sequence[str] = ()
+    facts: Sequence[str] = ()
     if_stated: AnswerTexts = field(default_factory=dict)
     holds: Sequence[str] = ()
     settles: Sequence[str] = ()
@@ -113,7 +114,7 @@ def _parse_trade(recommend: Sequence[str], **fields: Any) -> TradeEntry:
     _require_known("topic", [entry.topic], {*findings, *_TOPICS_BESIDE_FINDINGS})
     _require_known("finding", entry.settles, findings)
     _require_known("choice", (own.choice for own in entry.recommendations), entry.choices)
-    _require_known("choice", entry.acceptable, entry.choices)
+    _require_known("choice", (*entry.acceptable, *entry.facts), entry.choices)
     _require_known("record", (own.record for own in entry.recommendations), guidance())
     _require_known("answer", [entry.kept_by], ANSWERS)
     ids = {own.id for own in all_questions()}

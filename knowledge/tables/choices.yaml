@@ -5,6 +5,7 @@
 # recommend   the choice that we recommend, whichever one the design has, and the record that says why
 # unless      other recommendations, by `Circumstance` (choices.py); the first that applies counts
 # acceptable  choices that are never against our advice, because they protect as well or better
+# facts       choices that say what exists already, and so plan no change
 # if_stated   further answers of the second choice, each only where the user has stated another value
 # holds       the questions, or groups of them, whose proposals stay as they are once a choice is kept
 # settles     other risks that the same decision is about
@@ -27,10 +28,14 @@
   if_stated: {disaster.outage: 10 min}
 - topic: site-loss
   holds: [offsite.new_store]
-  choices: {keep-local: {offsite.backup: "no", offsite.new_store: null}, copy-backup: {offsite.new_store: second-site}}
+  choices:
+    keep-local: {offsite.backup: "no", offsite.new_store: null}
+    copy-backup: {offsite.new_store: second-site}
+    use-existing: {offsite.backup: "yes", offsite.new_store: none}
+  facts: [use-existing]
   recommend: [copy-backup, restore-needs-an-off-site-backup]
   unless: {test-systems: [keep-local, test-systems-need-no-safeguards]}
-  acceptable: [copy-backup]
+  acceptable: [copy-backup, use-existing]
   if_stated: {offsite.backup: "yes"}
 - topic: single-switch
   holds: [switches]

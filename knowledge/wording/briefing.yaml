@@ -21,6 +21,7 @@ way-in-doubt: {en: "{way}, but {time}", ja: "{way}、ただし{time}"}
 not-known: {en: not known, ja: 未確定}
 outage.unbounded: {en: may stay down, ja: 停止のおそれ}
 loss.unbounded: {en: no upper bound, ja: 上限なし}
+offsite-restore: {en: "restore from the off-site backup", ja: "遠隔地バックアップから復元"}
 loss.all: {en: all, ja: すべて}
 loss.stateless: {en: keeps no data, ja: 保持データなし}
 

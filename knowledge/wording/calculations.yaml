@@ -41,7 +41,8 @@ space.ordered.reserve: {en: "Storage that is ordered by capacity includes a rese
 space.offsite: {en: "The off-site capacity is that of the protected virtual disks alone, at their full size.", ja: "遠隔地に確保する容量は、保護対象の仮想ディスクの最大サイズの合計とする。"}
 lines: {en: "Bandwidth for replication", ja: "複製に必要な帯域幅"}
 lines.about: {en: "Each line in the table {table} has to send the changes of a day within the hours in which they occur. The planned growth is added, but at least {least} %.", ja: "複製に必要な帯域幅を表 {table} に示す。1 日の変更量を変更のある時間帯のうちに転送できる帯域幅に、計画上の増加率 (最低 {least} %) を加える。"}
-lines.compression: {en: "No saving by compression is counted.", ja: "圧縮による削減は見込まない。"}
+lines.backup: {en: "The bandwidth includes the off-site backup, which is sent compressed, and covers its restore where an RTO relies on that.", ja: "帯域幅には、圧縮して転送する遠隔地バックアップの分も加える。RTO がその復元に依存する場合は、復元に必要な帯域幅も確保する。"}
+lines.compression: {en: "No saving by compression is counted for replicas.", ja: "レプリケーションでは、圧縮による削減は見込まない。"}
 licences: {en: "Licences", ja: "ライセンス"}
 windows: {en: "Windows Server licences", ja: "Windows Server のライセンス"}
 windows.about: {en: "The table {table} counts the licences of **Windows Server** as hosts × cores.", ja: "**Windows Server** のライセンス数 (ホスト台数 × コア数) を表 {table} に示す。"}

@@ -11,6 +11,8 @@ mirror.advice: {en: "Have the vendor confirm the models and the way of failover.
 vendor-copy.advice: {en: "Have the vendor confirm the releases, the interval and the way of failover.", ja: 対応バージョン、複製の間隔、切り替え方法をベンダーに確認する。}
 third-place.advice: {en: "Choose a third location that each of the other two reaches by its own line.", ja: "2 つの建物のどちらからも別々の回線で接続できる、第 3 の拠点を選定する。"}
 restore-hosts.advice: {en: "Agree this with a supplier in advance; they are not on the order list.", ja: "調達品には含まないため、調達先と事前に取り決める。"}
+restore-hosts.restore: {en: "They have to read the off-site backup at {mbps} Mbps.", ja: "代替のホストは、遠隔地バックアップを {mbps} Mbps で読み出せる必要がある。"}
+restore-hosts.send: {en: "Sending the backups takes {mbps} Mbps. No WAN link is ordered for this.", ja: "バックアップの転送には {mbps} Mbps を使用する。これに必要な回線は調達品に含まない。"}
 restore-hosts.within: {en: "Agree this with a supplier in advance; they are not on the order list. The recovery time assumes that they are ready within {hours} h.", ja: "調達品には含まないため、調達先と事前に取り決める。復旧時間は、{hours} 時間以内に用意できることを前提とする。"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 unstated.witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}

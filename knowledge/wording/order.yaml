@@ -58,7 +58,7 @@ item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 S
 item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
 item.upgrade: {en: "Upgrade", ja: "増強"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
-item.backup-capacity: {en: "Off-site backup capacity for one full copy", ja: "遠隔地バックアップの容量 (フル バックアップ 1 世代分)"}
+item.backup-capacity: {en: "Off-site backup capacity", ja: "遠隔地バックアップの容量"}
 item.backup-store: {en: "Backup store, usable capacity", ja: "バックアップ保管先の実効容量"}
 name.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
 brief.backup-store: {en: "{n} of backup store", ja: "バックアップ保管先{n}"}
@@ -70,6 +70,8 @@ detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごと�
 detail.backup-hours.proposed: {en: "a backup every {value} h (proposed)", ja: "{value}時間ごとに取得 (提案)"}
 detail.log-minutes: {en: "database logs every {value} min", ja: "ログは{value}分ごとに取得"}
 detail.log-minutes.proposed: {en: "database logs every {value} min (proposed)", ja: "ログは{value}分ごとに取得 (提案)"}
+detail.one-full-backup: {en: "room for one full backup", ja: "フル バックアップ 1 世代分の容量"}
+detail.with-history: {en: "room for all retained backups", ja: "保持する全世代分の容量"}
 detail.kept-days: {en: "kept {value} d", ja: "{value}日保持"}
 detail.kept-days.proposed: {en: "kept {value} d (proposed)", ja: "{value}日保持 (提案)"}
 detail.kept-longer.proposed: {en: "some systems up to {value} d (proposed)", ja: "一部のシステムは最長{value}日保持 (提案)"}
@@ -227,7 +229,6 @@ spec.processors: {en: "{sockets} × {each} cores", ja: "{each} コア × {socket
 spec.processors.one: {en: "{sockets} × {each} cores", ja: "{each} コア ({sockets} CPU)"}
 spec.line: {en: "{speed}, to {site}", ja: "{speed}、{site}向け"}
 spec.line.unsized: {en: "bandwidth to be sized", ja: "帯域幅は未算定"}
-spec.line.assumed: {en: "{speed} (the need is assumed to be {needed})", ja: "{speed} (必要量は{needed}と仮定)"}
 spec.local: {en: "usable capacity after RAID", ja: "RAID 構成後の実効容量"}
 spec.s2d: {en: "usable capacity of the S2D pool", ja: "S2D のプールの実効容量"}
 spec.virtual-san: {en: "usable after RAID, for all copies of the virtual SAN", ja: "仮想 SAN の全コピー分の実効容量 (RAID 構成後)"}
@@ -245,7 +246,6 @@ spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置また�
 spec.always.small-server: {en: "mirrored drives", ja: "ドライブはミラー構成"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
 spec.always.campus-link: {en: "redundant, as fast as the storage network", ja: "冗長構成、ストレージ用ネットワークと同じ速度"}
-spec.always.backup-capacity: {en: "room for one full backup", ja: "フル バックアップ 1 世代分の容量"}
 spec.always.azure-capacity: {en: "room for the replicas", ja: "レプリカ用の容量"}
 place.file-share: {en: "on a server outside the cluster", ja: "クラスター外のサーバーに設置"}
 place.file-share.for-guests: {en: "outside the hosts", ja: "ホスト以外の機器に設置"}
@@ -320,10 +320,10 @@ note.backup.left-out: {en: "The store has no room for {names}, for which no rest
 note.backup.apart: {en: "Keep the store and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保管先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
 note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {margin} %, and at least {least} MB/s. Confirm it by a timed restore.", ja: "提案する復元速度は、RTO の達成に必要な値に {margin}% を加えたもので、{least} MB/s を下限とする。復元の所要時間を実測して確認する。"}
 note.backup.lost-with-site: {en: "The store is lost with the site, and no copy of it is kept elsewhere.", ja: "保管先はサイトの被災時に失われ、遠隔地のコピーもない。"}
-note.backup.copy: {en: "The latest backup is copied to new storage at {site}, outside its hosts.", ja: "最新のバックアップは、{site}のホストの外部に新設する保管先へコピーする。"}
-note.backup.copy.third-place: {en: "The latest backup is copied to new storage at a third location or in the cloud.", ja: "最新のバックアップは、第 3 の拠点またはクラウドに新設する保管先へコピーする。"}
-note.backup.copy-line: {en: "The backup copy takes about {mbps} Mbps around the clock, on top of any replication. This is counted for a new or stated line for replication; any other line needs it to spare.", ja: "バックアップのコピーには、複製とは別に常時約 {mbps} Mbps を使用する。新設する、または帯域幅の記入がある複製用の回線では、この分を必要帯域に含めている。それ以外の回線では、空き帯域を確認する。"}
-note.backup.copy-line.third-place: {en: "Over a line, the backup copy takes about {mbps} Mbps around the clock; that bandwidth is not on the order list.", ja: "バックアップのコピーを回線で転送する場合は、常時約 {mbps} Mbps を使用する。この帯域は調達品に含まない。"}
+note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}のホストの外部に新設する保管先へコピーする。"}
+note.backup.copy.third-place: {en: "The backups are copied to new storage at a third location or in the cloud.", ja: "バックアップは、第 3 の拠点またはクラウドに新設する保管先へコピーする。"}
+note.backup.copy-schedule: {en: "A copy is sent every {hours} h; with its transfer, it is at most {age} h old.", ja: "コピーは {hours} 時間ごとに行う。転送時間を含めると、最大で {age} 時間前のデータになる。"}
+note.backup.copy-line: {en: "Sending them takes about {mbps} Mbps, which is not on the order list.", ja: "転送には約 {mbps} Mbps を使用する。この帯域は調達品に含まない。"}
 note.backup.capped: {en: "For {names}, the retention of the tier is capped at {days} days, the default tombstone lifetime; an older backup of the directory cannot be used.", ja: "{names}は、復元できる期間を、廃棄 (Tombstone) の有効期間の既定値である{days}日に短縮する。これより古いディレクトリのバックアップは使用できない。"}
 note.backup.in-guests: {en: "The backups are made inside the guests, so the backup product needs an agent for each system and application.", ja: "バックアップはゲスト OS 内で取得するため、各 OS とアプリケーションに対応するエージェントが必要である。"}
 note.backup.shared-in-guests: {en: "The shared data of {names} is backed up inside the guests, by an agent that supports clusters.", ja: "{names}の共有データは、クラスターに対応するエージェントを使用して、ゲスト OS 内でバックアップする。"}

@@ -215,8 +215,9 @@ note.arbiter: {en: "Storage arbiter", ja: "ストレージのアービター"}
 note.storage-software: {en: "Virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 note.arbiter.third-place: {en: "Storage arbiter in a third place", ja: "第 3 の拠点のアービター"}
 note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
-note.backup.third-place: {en: "Off-site backup, not assessed", ja: "遠隔地バックアップ (評価対象外)"}
+note.backup.third-place: {en: "Off-site backup", ja: "遠隔地バックアップ"}
 note.backup: {en: "Backup copy at another site", ja: "別サイトへのバックアップのコピー"}
+note.backup.held: {en: "Holds backup copies", ja: "他サイトのバックアップを保管"}
 note.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
 note.backup-store.sized: {en: "Backup store, {size}", ja: "バックアップ保管先 {size}"}
 note.line: {en: "Building link", ja: "建物間の回線"}

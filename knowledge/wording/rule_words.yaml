@@ -203,7 +203,7 @@ clause.controller_at_another_site.no: {en: no domain controller at another site 
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}
 clause.offsite_azure.no: {en: Azure Site Recovery may not be used, ja: Azure Site Recovery を利用できない}
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
-clause.offsite_backup.no: {en: no backup is kept off site, ja: バックアップを遠隔地に保管しない}
+clause.offsite_backup.no: {en: "no recovery target relies on an off-site backup", ja: "遠隔地バックアップを復旧目標の達成に使用しない"}
 clause.may_hold_iscsi_disks.yes: {en: guests of the site use iSCSI and no system says that it does, ja: サイトのゲスト OS が iSCSI を使用しているが該当するシステムが示されていない}
 clause.has_raw_disk.yes: {en: the inventory lists a raw disk of the system, ja: 仮想マシンの一覧にシステムの RAW ディスクがある}
 clause.spare_host.yes: {en: there are more hosts than VMs of the system, ja: ホストの台数がシステムの仮想マシンの台数を上回っている}

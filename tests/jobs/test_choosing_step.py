@@ -236,9 +236,8 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
         assert len(choices) <= 3 + (numbered.decision.topic == "unstated-controller-at-site")
         if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
             # We advise against nothing that we have proposed, only against a stated answer.
-            # The exception is a copy of backups that are themselves outside the order.
             stated = [is_stated(advice, point) for point, _ in choices[0].changes]
-            assert any(stated) or choices[0].id == "copy-backup"
+            assert any(stated)
         for choice in (own for own in choices if not own.is_current and not own.asks):
             assert_choice_acts(advice, numbered, choice)
     for _ in range(15):

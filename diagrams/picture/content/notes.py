@@ -61,6 +61,7 @@ class Notes:
             *self._notes_on_misses_unknowns_and_conditions(cluster),
             *self._host_and_switch_notes(cluster),
             *self._notes_for_groups_of_equal_parts(parts, cluster),
+            *self._note_on_backups_of_other_sites(cluster),
             *self._note_if_clusters_share_array(cluster),
             *self._witness_vm_and_extended_replica_notes(cluster),
         )
@@ -152,6 +153,16 @@ class Notes:
                 size = item_quantity_text(item, self._words.language)
                 return self._words.text("note.backup-store.sized", size=size)
         return ""
+
+    def _note_on_backups_of_other_sites(self, cluster: Cluster) -> Iterator[Note]:
+        sources = [
+            part.site
+            for part in self._blueprint.infrastructure
+            if part.kind is PartKind.BACKUP and part.place.site == cluster.site
+        ]
+        if sources:
+            note = self._note_from_wording_key(PartKind.BACKUP_STORE, "note.backup.held", sources)
+            yield replace(note, is_of_site=True)
 
     def _note_if_clusters_share_array(self, cluster: Cluster) -> Iterator[Note]:
         kinds = [

@@ -258,7 +258,10 @@ def replication_bandwidth_section(context: Context) -> Iterator[str]:
     texts += dict.fromkeys(
         text for own in links for text in replication_assumption_texts(own, language)
     )
-    yield context.join_sentences([*texts, context.text("calculations.lines.compression")])
+    texts.append(context.text("calculations.lines.compression"))
+    if any(own.backup_mbps for own in links):
+        texts.append(context.text("calculations.lines.backup"))
+    yield context.join_sentences(texts)
     alike = group_by_key(
         (
             (

@@ -74,10 +74,12 @@ def find_choice(
 def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
     """Return a decision that is listed in parts, or within the decision on a miss."""
     for part in (*decisions_besides_misses(advice), *decisions_on_refusals_and_misses(advice)):
-        for decision in (part, part.whole):
-            if decision and decision.id == decision_id:
-                reply = advice.design.own_words.replies.get(decision_id, Reply())
-                return NumberedDecision(number=0, id=decision_id, decision=decision, reply=reply)
+        whole = part.whole or part
+        if decision_id in (part.id, whole.id):
+            is_wider = (whole.sites, whole.workloads) != (part.sites, part.workloads)
+            decision = whole if decision_id == whole.id and is_wider else part
+            reply = advice.design.own_words.replies.get(decision.id, Reply())
+            return NumberedDecision(number=0, id=decision.id, decision=decision, reply=reply)
     return None
 
 

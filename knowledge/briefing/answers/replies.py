@@ -106,6 +106,7 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
     found: dict[str, Decision] = {}
     for part in raised:
         is_answered_whole = isinstance(part.whole, Trade) and part.whole.id in replies
+        is_answered_whole &= part.whole is not None and part.whole.current == part.current
         decision = part.whole if part.whole and is_answered_whole else part
         found[_reply_id(advice, decision)] = decision
     asked_anew = {

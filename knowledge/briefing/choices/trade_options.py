@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from knowledge.advice import Advice
@@ -12,15 +12,22 @@ from knowledge.briefing.decision_kinds import Choice, Edit, Trade
 from knowledge.briefing.grouping import group_by_key
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Row
+from knowledge.estate.blueprint.backup import NEW_STORE
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.dependencies import are_connected_in_same_domain
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.changes import Point, answer_at
+from knowledge.search.proposals.answers.offsite_backup import (
+    COPY_BACKUP,
+    SITE_LOSS,
+    place_for_backup_copy,
+)
 from knowledge.tables.choices import TradeEntry, trades_by_topic
 
 ALL_INSIDE, SMALL_POOL = "all-controllers-inside", "small-pool"
 SMALL_SERVER, SECOND_SITE, TWO_HOSTS = "small-server", "second-site", "two-hosts"
+_Changes = dict[str, list[Edit]]
 
 
 def build_trade(
@@ -66,7 +73,9 @@ def split_by_recommendation(advice: Advice, trade: Trade) -> list[Trade]:
     for alike in groups.values():
         sites = tuple(site for own, _ in alike for site in own)
         names = tuple(name for _, own in alike for name in own)
-        part = replace(trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade)
+        part = replace(
+            trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade.whole or trade
+        )
         parts.append(_with_options(advice, part, needs))
     return parts
 
@@ -88,6 +97,7 @@ def _with_options(advice: Advice, trade: Trade, needs: Mapping[str, Row]) -> Tra
             is_acceptable=choice in (*entry.acceptable, reason.choice),
             reason=reason if choice == reason.choice else None,
             needed_for=needed_for if choice == reason.choice else None,
+            states_facts=choice in entry.facts,
             changes=() if choice == trade.current else tuple(changes[choice]),
         )
         for choice in changes
@@ -96,7 +106,7 @@ def _with_options(advice: Advice, trade: Trade, needs: Mapping[str, Row]) -> Tra
     return replace(trade, choices=tuple(choices))
 
 
-def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> dict[str, list[Edit]]:
+def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> _Changes:
     """Return the changes of each choice. A choice that does not suit the sites has none."""
     sites, workloads = trade.sites, trade.workloads
     changes = {
@@ -106,17 +116,45 @@ def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> dict[
     _, second, *_ = entry.choices
     if_stated = declared_changes(advice, entry.if_stated, sites=sites, workloads=workloads)
     changes[second] += (edit for edit in if_stated if _raises_stated(advice, edit))
-    if trade.topic == "single-switch":
-        changes[second] += (edit for site in sites for edit in _second_paths(advice, site))
-    if trade.topic == SMALL_POOL and not all(
-        buys_one_sized_cluster(advice, site) for site in sites
-    ):
-        changes[TWO_HOSTS] = []
-    lacks_server = trade.topic == ALL_INSIDE and trade.current != SMALL_SERVER
-    if lacks_server and (other := _other_site_of_domain(advice, sites)):
-        changes[SMALL_SERVER] = []
-        changes[SECOND_SITE] = [(Point("site", (other,), LOCAL_CONTROLLER), "add")]
-    return changes
+    fit_to_sites = _OPTIONS_THAT_DEPEND_ON_SITES.get(trade.topic)
+    return changes | fit_to_sites(advice, trade, changes) if fit_to_sites else changes
+
+
+def _second_paths_at_all_sites(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
+    return {"two-paths": [edit for site in trade.sites for edit in _second_paths(advice, site)]}
+
+
+def _two_hosts_only_if_sized(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
+    is_sized = all(buys_one_sized_cluster(advice, site) for site in trade.sites)
+    return {} if is_sized else {TWO_HOSTS: []}
+
+
+def _controller_at_other_site(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
+    if trade.current == SMALL_SERVER or not (other := _other_site_of_domain(advice, trade.sites)):
+        return {}
+    return {SMALL_SERVER: [], SECOND_SITE: [(Point("site", (other,), LOCAL_CONTROLLER), "add")]}
+
+
+def _backup_copy_where_it_fits(advice: Advice, _: Trade, declared: _Changes) -> _Changes:
+    return {
+        COPY_BACKUP: [
+            (
+                point,
+                place_for_backup_copy(advice, point.label)
+                if point.question == NEW_STORE
+                else value,
+            )
+            for point, value in declared[COPY_BACKUP]
+        ]
+    }
+
+
+_OPTIONS_THAT_DEPEND_ON_SITES: Mapping[str, Callable[[Advice, Trade, _Changes], _Changes]] = {
+    "single-switch": _second_paths_at_all_sites,
+    SMALL_POOL: _two_hosts_only_if_sized,
+    ALL_INSIDE: _controller_at_other_site,
+    SITE_LOSS: _backup_copy_where_it_fits,
+}
 
 
 def buys_one_sized_cluster(advice: Advice, site: str) -> bool:

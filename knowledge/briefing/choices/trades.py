@@ -18,18 +18,25 @@ from knowledge.briefing.choices.trade_options import (
     buys_one_sized_cluster,
     split_by_recommendation,
 )
-from knowledge.briefing.decision_kinds import Trade
+from knowledge.briefing.decision_kinds import ACCEPT, Trade
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
 from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
+from knowledge.estate.assessment.corruption.coverage import has_data_without_remote_replica
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.risks import risks_except_migration_steps
-from knowledge.estate.blueprint.backup import HOUR_S, OFFSITE_BACKUP
+from knowledge.estate.blueprint.backup import HOUR_S, NEW_STORE, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Origin, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.other_makers.backup_copy import has_backups
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
 from knowledge.search.changes import Point
+from knowledge.search.proposals.answers.offsite_backup import (
+    COPY_BACKUP,
+    KEEP_LOCAL,
+    SITE_LOSS,
+    has_new_store_and_second_site,
+)
 from knowledge.search.proposals.candidates import is_recovery_site, is_small_site
 from knowledge.search.proposals.conditions import is_basic_group
 from knowledge.tables.choices import trades_by_topic
@@ -102,17 +109,47 @@ def _trades_on_site_loss(advice: Advice) -> Iterator[Trade]:
     saved = [
         name
         for name, workload in sorted(blueprint.workloads.items())
-        if blueprint.sites[workload.site].backup.copy_place
+        if blueprint.sites[workload.site].backup.copy_place and name not in required
         if not is_stated(advice, Point("site", (workload.site,), OFFSITE_BACKUP))
-        if not (workload.copy and workload.copy.is_on_another_cluster)
+        if not advice.is_proposed("site", workload.site, OFFSITE_BACKUP)  # a requirement needs it
         if briefing.recoveries_by_workload(Incident.SITE)[name].own_way.stays_down
     ]
-    for current, concerned in (("keep-local", lost), ("copy-backup", saved)):
-        if names := [name for name in concerned if name not in required]:
-            sites = sites_of(advice, names)
-            yield build_trade(
-                advice, "site-loss", facts=names, sites=sites, workloads=names, current=current
+    return _site_loss_trades_with_ids_of_1_7(advice, lost, saved)
+
+
+def _site_loss_trades_with_ids_of_1_7(
+    advice: Advice, lost: list[str], saved: list[str]
+) -> Iterator[Trade]:
+    """Group the trades as 1.7 did: it proposed fewer copies, and asked once about the rest."""
+    blueprint = blueprint_of(advice)
+    newly = {site for site in sites_of(advice, saved) if _was_not_copied_by_1_7(advice, site)}
+    newly_saved, as_before = [], []
+    for workload in map(blueprint.workloads.__getitem__, saved):
+        if workload.site in newly:
+            newly_saved += (
+                [workload.name] if has_data_without_remote_replica(blueprint, workload) else []
             )
+        elif not (workload.copy and workload.copy.is_on_another_cluster):
+            as_before.append(workload.name)
+
+    def trade_on(names: list[str], current: str) -> Trade:
+        sites = sites_of(advice, names)
+        return build_trade(
+            advice, SITE_LOSS, facts=names, sites=sites, workloads=names, current=current
+        )
+
+    whole = trade_on([*lost, *newly_saved], ACCEPT) if lost and newly_saved else None
+    for names, current in ((lost, KEEP_LOCAL), (newly_saved, COPY_BACKUP)):
+        if names:
+            yield replace(trade_on(names, current), whole=whole)
+    if as_before:
+        yield trade_on(as_before, COPY_BACKUP)
+
+
+def _was_not_copied_by_1_7(advice: Advice, site: str) -> bool:
+    return advice.is_proposed("site", site, NEW_STORE) and not has_new_store_and_second_site(
+        advice, site
+    )
 
 
 def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
@@ -125,7 +162,7 @@ def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
         if has_backups(blueprint, site.name) and site.name not in losing
     ]
     if sites:
-        yield build_trade(advice, "site-loss", facts=[("site", own) for own in sites], sites=sites)
+        yield build_trade(advice, SITE_LOSS, facts=[("site", own) for own in sites], sites=sites)
 
 
 def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:

@@ -60,7 +60,7 @@ def _is_between_existing_sites(blueprint: Blueprint, link: Replication) -> bool:
 
 def _stated_or_needed_link_mbps(link: Replication) -> int:
     """Return the link's stated speed, or else the speed that the design asks for."""
-    return link.line or link.line_needed
+    return link.line or link.sold_mbps
 
 
 def _first_copy_seconds(link: Replication) -> float:

@@ -8,12 +8,15 @@ from math import ceil, inf
 
 from facts.design import Entity
 from knowledge.briefing.standing import Standing, worst_standing
-from knowledge.estate.assessment.corruption.coverage import has_data_only_at_its_site
+from knowledge.estate.assessment.corruption.coverage import (
+    has_data_only_at_its_site,
+    offsite_backup_holding,
+)
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.provisos import Proviso
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.estate.capacity.failures import Failure, Span
 from knowledge.estate.planning.workloads import question_id_for_limit
 
@@ -49,6 +52,8 @@ class Cell:
     """Whether finding the damage and cleaning up after an attack come on top of the figures."""
     loses_all_data: bool = False
     """Whether the data is gone for good, because every copy and backup is lost with the site."""
+    restored_loss: Figure | None = None
+    """The data loss of a system without a target that stays down until its off-site restore."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,12 +124,20 @@ def recovery_from_effect(
             reverts,
             excludes_clean_up=effect.incident is Incident.CORRUPTION,
             loses_all_data=is_lost and has_data_only_at_its_site(blueprint, workload),
+            restored_loss=_loss_after_offsite_restore(blueprint, workload)
+            if is_lost and not effect.requirement
+            else None,
         ),
         own_way=effect.own_way,
         site=effect.site,
         needs_operator=any(way.is_manual for way in effect.needed_ways),
         provisos=conditions,
     )
+
+
+def _loss_after_offsite_restore(blueprint: Blueprint, workload: Workload) -> Figure | None:
+    copy = offsite_backup_holding(blueprint, workload)
+    return Figure(copy.age_s, None, Standing.NOT_REQUIRED) if copy else None
 
 
 def _figure_with_limit(span: Span | None, row: Row | None, entity: Entity) -> Figure:

@@ -25,11 +25,10 @@ from knowledge.estate.assessment.provisos import (
     provisos_for_disaster_recovery,
     sites_by_disaster_proviso,
 )
+from knowledge.estate.blueprint.backup import HOUR_S, LEAD_TIME
 from knowledge.estate.blueprint.model import Blueprint, Denial, Event
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.estate.planning.stated.running_settings import REPLICA_SETTINGS
-from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.tables.warnings import Effect, Measures
 
 ASSUME, CONFIRM, DENY = "assume", "confirm", "deny"
@@ -76,9 +75,16 @@ def condition_facts(advice: Advice, condition: Condition) -> tuple[object, ...]:
 
 def common_lead_hours(advice: Advice, condition: Condition) -> int | None:
     """Return the time until replacement hosts are ready, if it is the same at every site."""
-    answers = resolved_answers_of(advice).sites
-    hours, *others = {answers[site]["offsite.lead_hours"].value for site in condition.sites}
-    return None if others else stated_number_or_none(hours)
+    copies = (blueprint_of(advice).sites[site].backup.offsite for site in condition.sites)
+    lead_s, *others = {copy.lead_s if copy else None for copy in copies}
+    return None if others or not lead_s else lead_s // HOUR_S
+
+
+def has_proposed_lead_time(advice: Advice, condition: Condition) -> bool:
+    """Tell whether a condition names a wait for hosts that its id in release 1.7 lacked."""
+    copies = (blueprint_of(advice).sites[site].backup.offsite for site in condition.sites)
+    is_proposed = (copy and LEAD_TIME in copy.proposed for copy in copies)
+    return condition.proviso is Proviso.RESTORE_HOSTS and any(is_proposed)
 
 
 def asked_conditions(
@@ -141,7 +147,7 @@ def _denies_present_figure(advice: Advice, condition: Condition, reply_id: str) 
         return True
     reply = advice.design.own_words.replies[reply_id]
     figures = [common_lead_hours(advice, condition)]
-    if len(reply.sites) > 1:
+    if len(reply.sites) > 1 or has_proposed_lead_time(advice, condition):
         figures.append(None)  # as the id has it if their times differed
     return reply_id in {
         id_from_topic_and_facts(reply.topic, (own, *reply.sites)) for own in figures

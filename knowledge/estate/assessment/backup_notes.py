@@ -14,9 +14,9 @@ from knowledge.estate.capacity.backup_store import (
     HISTORY,
     PROPOSAL,
     SIZE,
-    backup_copy_mbps,
     backup_store_size_needed,
 )
+from knowledge.estate.capacity.offsite_restores import OFFSITE_PROPOSAL
 from knowledge.estate.capacity.restore_limits import TOMBSTONE, needs_restore_to_replacement_host
 from knowledge.estate.capacity.restore_schedule import REPLAY
 from knowledge.guidance import figure
@@ -50,15 +50,18 @@ def backup_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
 
 def _copy_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     """Yield where new storage holds a copy of a site's backups, and the bandwidth to it."""
-    place = blueprint.sites[site].backup.copy_place
-    if place is None:
+    copy = blueprint.sites[site].backup.offsite
+    if copy is None or copy.state is not Ownership.NEW:
         return
-    if place.site:
-        yield _backup_note("copy", _OFF_SITE, site=place.site)
+    if copy.place.site:
+        yield _backup_note("copy", _OFF_SITE, site=copy.place.site)
     else:
         yield _backup_note("copy.third-place", _OFF_SITE)
-    if mbps := backup_copy_mbps(blueprint, site):
-        yield _backup_note("copy-line" if place.site else "copy-line.third-place", mbps=mbps)
+    if copy.interval_s and copy.age_s and copy.age_s > copy.interval_s:
+        hours, age = copy.interval_s // HOUR_S, copy.age_s // HOUR_S
+        yield _backup_note("copy-schedule", OFFSITE_PROPOSAL, hours=hours, age=age)
+    if copy.send_mbps and frozenset((site, copy.place.site)) not in blueprint.links:
+        yield _backup_note("copy-line", mbps=copy.send_mbps)
 
 
 def _has_store_without_offsite_copy(blueprint: Blueprint, site: str) -> bool:

@@ -18,7 +18,6 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Origin
 from knowledge.estate.blueprint.parts import BUILDINGS, Duty, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
 from knowledge.estate.capacity import configurations, limits
-from knowledge.estate.capacity.backup_lines import backup_mbps_between
 from knowledge.estate.capacity.bulk_data import BULK, has_enough_bulk_data_for_hard_disks
 from knowledge.estate.capacity.measured_use import (
     USED_SPACE,
@@ -248,8 +247,7 @@ def _overcommitment_and_iops_notes(blueprint: Blueprint, site: str) -> Iterator[
 def _replication_link_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     for link in assessment.lines:
         if link.source == site and link.line and link.line_needed:
-            backups = backup_mbps_between(assessment.blueprint, link.source, link.target)
-            least, most = link.least_needed + backups, link.line_needed + backups
+            least, most = link.least_needed, link.line_needed
             key = "line-suffices" if link.line >= most else "line-short"
             yield _order_note(key, site=link.target, stated=link.line, least_mbps=least, mbps=most)
     parts = assessment.blueprint.parts_used_by_site(site)

@@ -37,6 +37,32 @@ class LogBackup:
 
 
 @dataclass(frozen=True, slots=True)
+class OffsiteBackup:
+    """The copy of a site's backups that is kept elsewhere. A figure is specified or proposed."""
+
+    place: Place
+    state: Ownership
+    restored: tuple[str, ...] = ()
+    """The workloads that rely on it to survive their site."""
+    interval_s: int | None = None
+    """How often a new copy is sent."""
+    age_s: int | None = None
+    """The most data that is lost: the interval and the transfer."""
+    send_mbps: int = 0
+    """The bandwidth that sends a new copy in time."""
+    restore_mb_s: int | None = None
+    """The speed of a restore, which the link to another site limits."""
+    restore_mbps: int = 0
+    """The bandwidth that restores from a new copy within the RTOs."""
+    lead_s: int | None = None
+    """The wait for replacement hosts."""
+    keeps_history: bool = False
+    """Whether a new copy holds the whole retention, and not only the latest backup."""
+    proposed: frozenset[str] = frozenset()
+    """The questions whose figures are proposed."""
+
+
+@dataclass(frozen=True, slots=True)
 class Backup:
     """How the VMs of a site are backed up. A value is None unless it is stated or proposed."""
 
@@ -76,6 +102,7 @@ class Backup:
     """The controllers whose retention is the tombstone lifetime, though their tier's is longer."""
     shared_in_guests: tuple[str, ...] = ()
     """The guest clusters whose shared data is backed up inside the guests."""
+    offsite: OffsiteBackup | None = None
 
     @property
     def expires_before_next_backup(self) -> bool:

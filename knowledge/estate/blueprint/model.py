@@ -136,6 +136,8 @@ class Blueprint:
     statements: Statements = field(default_factory=Statements)
     grounds_of_workloads: Mapping[tuple[str, str], Ground] = field(default_factory=dict)
     """The workloads' ``grounds``, in which a site of the same name would hide them."""
+    signed_link_mbps: Mapping[str, int] = field(default_factory=dict, compare=False)
+    """The bandwidth that the last signed version orders at each site."""
 
     def ground_of(self, subject: str, name: str, cluster: str) -> Ground:
         """Return why a ``site`` or ``workload`` is refused."""

@@ -17,7 +17,7 @@ HISTORY, PORTS = "backup-store-thins-out-old-backups", "backup-store-ports-follo
 PROPOSAL = "new-backup-store-follows-the-limits"
 MB_PER_GB = GIB / 10**6
 _MB_PER_TB = TB / 10**6
-_BITS = 8
+BITS = 8
 _MONTH_DAYS, _YEAR_DAYS, _MONTHS = 30, 365, 12
 
 
@@ -87,7 +87,7 @@ def backup_copy_mbps(blueprint: Blueprint, site: str) -> int:
     """Return the Mbps that send the daily changes of a site's backups within a day."""
     names = sorted(blueprint.workloads_by_site[site] - blueprint.sites[site].backup.left_out)
     changed_mb = sum(daily_change_mb(blueprint, blueprint.workloads[name]) for name in names)
-    return ceil(throughput_with_margin(changed_mb / DAY_S) * _BITS / figure(SIZE, "compression"))
+    return ceil(throughput_with_margin(changed_mb / DAY_S) * BITS / figure(SIZE, "compression"))
 
 
 def store_port_gbps_needed(backup: Backup) -> int | None:
@@ -108,6 +108,13 @@ def store_port_gbps_needed(backup: Backup) -> int | None:
 def throughput_with_margin(mb_s: float) -> float:
     """Return the MB/s planned for a new store: the needed throughput plus a margin."""
     return mb_s * (100 + figure(PROPOSAL, "margin_percent")) / 100
+
+
+def restore_rate_with_margin(needed_mb_s: int) -> int:
+    """Return the MB/s at which new storage has to restore."""
+    step = figure(PROPOSAL, "step_mb_s")
+    rate = ceil(throughput_with_margin(needed_mb_s) / step) * step
+    return max(rate, figure(PROPOSAL, "least_mb_s"))
 
 
 def _count_long_term_full_backups(days: int) -> int:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from math import ceil
 
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
+from knowledge.estate.blueprint.backup import OffsiteBackup
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.replica_changes import HOURS, RANGE, Sent, data_sent_to_copy
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_to_transfer
-from knowledge.guidance import figure
+from knowledge.guidance import figure, guidance
 from knowledge.tables.storage_space import GB
 
 _TESTED = "three-percent-change-in-a-day"
@@ -18,6 +20,7 @@ _GROWTH = "line-with-thirty-percent-to-grow"
 _FIRST_COPY = "first-copy-within-a-week"
 _LOGS = "replication-log-grows-beside-the-disk"
 _BANDWIDTH = "replication-needs-bandwidth-for-the-changes"
+_SOLD = "links-are-sold-in-steps"
 _CITED = (_BANDWIDTH, _TESTED, RANGE, HOURS, _GROWTH, _FIRST_COPY, _LOGS)
 """The records that the report cites beside the formula."""
 
@@ -53,6 +56,12 @@ class Replication:
     records: tuple[str, ...]
     least_needed: int
     disks_gb: float
+    backup_mbps: int = 0
+    """The part of the need that sends an off-site backup."""
+    sending_mbps: int = 0
+    """The need of replicas and backup together. A restore in time may need more."""
+    sold_mbps: int = 0
+    """The speed to order for the busier direction, if the link is new or has to be raised."""
 
     @property
     def is_needed_speed_uncertain(self) -> bool:
@@ -69,7 +78,55 @@ class Replication:
 
 
 def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
-    """Yield the replication from each site to each other site that gets, or may get, its copies."""
+    """Yield all traffic from each site to each other site: replicas, and the off-site backup."""
+    links = replicas_by_route(blueprint)
+    for name, site in blueprint.sites.items():
+        if (copy := site.backup.offsite) and copy.place.site and copy.send_mbps:
+            links[name, copy.place.site] = link_with_backup(blueprint, links, name, copy)
+    for (source, target), link in sorted(links.items(), key=lambda own: own[0][::-1]):
+        needed = max(link.line_needed, links.get((target, source), link).line_needed)
+        yield replace(link, sold_mbps=speed_to_order(blueprint, needed, source, target))
+
+
+def link_with_backup(
+    blueprint: Blueprint,
+    replicas: Mapping[tuple[str, str], Replication],
+    site: str,
+    copy: OffsiteBackup,
+) -> Replication:
+    """Return the traffic from a site to the site of its off-site backup.
+
+    The restore starts when the site no longer sends, so the larger of the two needs counts.
+    """
+    route = site, copy.place.site
+    link = replicas.get(route) or replication_over_link(
+        *route, blueprint.line_speeds.get(frozenset(route)), sent=(), growth=0
+    )
+    sending = link.line_needed + copy.send_mbps
+    return replace(
+        link,
+        backup_mbps=copy.send_mbps,
+        sending_mbps=sending,
+        line_needed=max(sending, copy.restore_mbps),
+        least_needed=max(link.least_needed + copy.send_mbps, copy.restore_mbps),
+    )
+
+
+def next_sold_mbps(needed: int) -> int:
+    """Return the slowest speed that carriers sell and that covers a need; 0 for no need."""
+    speeds = sorted(figure(_SOLD, key) for key in guidance()[_SOLD].values)
+    fitting = (speed for speed in (0, *speeds) if speed >= needed)
+    return next(fitting, ceil(needed / speeds[-1]) * speeds[-1])
+
+
+def speed_to_order(blueprint: Blueprint, needed: int, *ends: str) -> int:
+    """Return the Mbps of a new link. One that was signed at an unrounded speed keeps that."""
+    signed = (blueprint.signed_link_mbps.get(site, 0) for site in ends)
+    return min(speed for speed in (next_sold_mbps(needed), *signed) if speed >= needed)
+
+
+def replicas_by_route(blueprint: Blueprint) -> dict[tuple[str, str], Replication]:
+    """Return the traffic of the replicas alone, by the sites that send and receive it."""
     sent_by_route: dict[tuple[str, str], list[Sent]] = {}
     for _, workload in sorted(blueprint.workloads.items()):
         if not (copy := workload.copy):
@@ -80,12 +137,14 @@ def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
                 for vm in workload.machines
                 if blueprint.clusters[vm.cluster].site == target
             )
-    for (target, source), sent in sorted(sent_by_route.items()):
+    links = {}
+    for (target, source), sent in sent_by_route.items():
         mbps = blueprint.links[frozenset((source, target))].mbps
         homes = {blueprint.workloads[vm.workload].site for vm in sent} or {source}
-        yield replication_over_link(
+        links[source, target] = replication_over_link(
             source, target, mbps, sent, max(map(blueprint.max_growth_percent_at, homes))
         )
+    return links
 
 
 def link_must_be_ordered(blueprint: Blueprint, replication: Replication) -> bool:
@@ -104,6 +163,13 @@ def link_must_be_ordered(blueprint: Blueprint, replication: Replication) -> bool
     )
 
 
+def awaits_signed_upgrade(blueprint: Blueprint, link: Replication) -> bool:
+    """Tell whether a link is too slow, and a signed version orders a faster one."""
+    built = blueprint.links.get(frozenset((link.source, link.target)))
+    is_too_slow = link.line is not None and link.line < link.line_needed
+    return is_too_slow and built is not None and built.has_accepted_upgrade
+
+
 def replication_over_link(
     source: str, target: str, link_mbps: int | None, sent: Sequence[Sent], growth: int
 ) -> Replication:
@@ -115,6 +181,7 @@ def replication_over_link(
     if link_mbps is not None and most is not None and least is not None:
         best, worst = Pace(least, link_mbps), Pace(most, link_mbps)
     points = [sum(vm.points[end] for vm in sent) for end in (0, 1)]
+    needed = _peak_mbps_with_growth(most, growth)
     return Replication(
         source=source,
         target=target,
@@ -124,7 +191,8 @@ def replication_over_link(
         line=link_mbps,
         best=best,
         worst=worst,
-        line_needed=_peak_mbps_with_growth(most, growth),
+        line_needed=needed,
+        sending_mbps=needed,
         first_copy=seconds_to_transfer(disks / GB, link_mbps)
         if link_mbps is not None and disks
         else None,

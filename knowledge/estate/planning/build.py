@@ -13,6 +13,8 @@ from facts.answers import GIVEN
 from facts.dependencies import resolve_dependencies
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import UNKNOWN
+from facts.sections.prices import Kind
+from facts.versions.accepted_upgrades import signed_quantity
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, built_choice_for_decision
@@ -29,7 +31,6 @@ from knowledge.estate.blueprint.model import (
 )
 from knowledge.estate.blueprint.planned_change import planned_changes
 from knowledge.estate.blueprint.statements import Statements
-from knowledge.estate.capacity.backup_lines import link_upgrades_for_backups
 from knowledge.estate.planning.added_controllers import with_added_domain_controllers
 from knowledge.estate.planning.backup import build_backup
 from knowledge.estate.planning.clusters import build_link, build_one_cluster_for_site
@@ -44,6 +45,7 @@ from knowledge.estate.planning.division import with_planned_clusters
 from knowledge.estate.planning.extended_copies import with_third_copy_if_requested
 from knowledge.estate.planning.guest_groups import ISCSI_RESERVATIONS, SITE_QUESTIONS
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
+from knowledge.estate.planning.other_makers.backup_copy import with_offsite_backups
 from knowledge.estate.planning.other_makers.backup_proposal import (
     with_backup_stores_and_log_backups,
 )
@@ -116,23 +118,18 @@ def blueprint_of(advice: Advice) -> Blueprint:
             ),
             advice,
         )
-        built = with_infrastructure_parts(
-            with_backup_stores_and_log_backups(
-                with_purchase_terms_and_host_editions(placed, advice), advice
-            ),
-            advice,
-        )
+        built = with_purchase_terms_and_host_editions(placed, advice)
+        built = with_offsite_backups(with_backup_stores_and_log_backups(built, advice), advice)
+        built = with_infrastructure_parts(built, advice)
         built = with_new_pool_volumes_planned(built, advice.design)
         statements = Statements(
             requirements=tuple(stated_requirements(built, advice)),
             displaced_facts=tuple(stated_facts_not_built(built, advice)),
             presumed_facts=tuple(presumed_facts_about_owned_parts(built, advice)),
         )
-        upgrades = {change.key: change for change in link_upgrades_for_backups(built)}
         return replace(
             built,
             statements=statements,
-            planned={**built.planned, **upgrades},
             denials=(*built.denials, *denials_of_database_failover(built)),
         )
 
@@ -190,6 +187,7 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         discouraged_wishes=discouraged,
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
+        signed_link_mbps={site: signed_quantity(design, Kind.LINE, site) for site in order},
         planned=planned_changes(design, order),
         guests_out_of_support=_workloads_with_guests_out_of_support(advice),
     )

@@ -32,16 +32,11 @@ def build_offsite_copy(reader: Reader, site: str) -> OffsiteCopy | None:
     if kind not in OFFSITE:
         return None
     answers = resolved_answers_of(reader.advice).sites[site]
-    mbps, age, throughput, lead = (
-        stated_number_or_none(answers[key].value) for key in OFFSITE_FIGURES
-    )
     if copy_kind_has_trait(kind, CopyTrait.BACKUP):
         interval = stated_number_or_none(answers[INTERVAL].value) or 0
         return OffsiteCopy(
             kind,
-            age and max(age, interval) * HOUR_S,  # A copy is no newer than its backup.
-            restore_mb_s=throughput,
-            lead_s=lead and lead * HOUR_S,
+            interval_s=None,  # the site's off-site backup gives its figures, once that is built
             backup_interval_s=interval * HOUR_S,
             is_backup_interval_unknown=answers[INTERVAL].value == UNKNOWN,
         )
@@ -54,7 +49,7 @@ def build_offsite_copy(reader: Reader, site: str) -> OffsiteCopy | None:
     return OffsiteCopy(
         kind,
         figure(_INTERVALS, "thirty_seconds_s" if tight else "five_minutes_s"),
-        mbps=mbps,
+        mbps=stated_number_or_none(answers[BANDWIDTH].value),
         changed_gb=reader.stated_number(CHANGE_RATE),
         busy_hours=reader.stated_number("second_copy.busy_hours"),
         changed_percent=daily_change_percent(reader, site),

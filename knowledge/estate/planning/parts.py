@@ -14,12 +14,12 @@ from facts.question_bank import UNKNOWN
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
-from knowledge.estate.blueprint.backup import NEW_STORE, OFFSITE_BACKUP
 from knowledge.estate.blueprint.client_access import needs_balancer_at, needs_balancer_in_azure
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
     Cluster,
+    Link,
     Location,
     Machine,
     Role,
@@ -40,7 +40,7 @@ from knowledge.estate.blueprint.parts import (
 from knowledge.estate.blueprint.placement import hosts_left_after_spare_or_location_loss
 from knowledge.estate.planning.beside_hosts.devices import outside_device_parts
 from knowledge.estate.planning.needed_lines import links_to_add_for_dependencies_and_witnesses
-from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, NEW_LINE
+from knowledge.estate.planning.offsite import BANDWIDTH, NEW_LINE
 from knowledge.estate.planning.other_makers.vendor_parts import vendor_software_and_arbiter_parts
 from knowledge.estate.planning.procurement import ownership_from_answer
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -73,7 +73,7 @@ def with_infrastructure_parts(blueprint: Blueprint, advice: Advice) -> Blueprint
         parts += _usb_server_parts(blueprint, site)
         parts += _backup_store_parts(blueprint, site)
         parts += vendor_software_and_arbiter_parts(blueprint, site, answers, workloads)
-        parts += _offsite_backup_parts(blueprint, site, answers, workloads)
+        parts += _offsite_backup_parts(blueprint, site)
         parts += _azure_parts(site, answers, workloads)
         parts += _witness_parts_outside_hosts(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):
@@ -157,25 +157,19 @@ def _backup_store_parts(blueprint: Blueprint, site: str) -> Iterator[Part]:
         yield Part(PartKind.BACKUP_STORE, site, place, state)
 
 
-def _offsite_backup_parts(
-    blueprint: Blueprint, site: str, answers: Mapping[str, Answer], workloads: Sequence[Workload]
-) -> Iterator[Part]:
+def _offsite_backup_parts(blueprint: Blueprint, site: str) -> Iterator[Part]:
     """Yield the parts for the off-site backup. A stated one is a part even if nothing uses it."""
-    restored = [
-        workload for workload in workloads if workload.offsite and workload.offsite.is_backup
-    ]
-    hours = stated_number_or_none(answers[AGE].value)
-    backup = Part(
-        PartKind.BACKUP, site, THIRD_PLACE, Ownership.NEW, interval_s=hours and hours * HOUR_S
+    if (copy := blueprint.sites[site].backup.offsite) is None:
+        return
+    yield Part(
+        PartKind.BACKUP,
+        site,
+        copy.place,
+        copy.state,
+        workloads=copy.restored,
+        interval_s=copy.age_s,
     )
-    if restored:
-        yield replace(backup, workloads=_workload_names(restored))
-    elif place := blueprint.sites[site].backup.copy_place:
-        yield replace(backup, place=place)
-    elif answers[OFFSITE_BACKUP].value == "yes":
-        exists = answers["standing"].value == "yes" or answers[NEW_STORE].value == "none"
-        yield replace(backup, state=Ownership.OWNED if exists else Ownership.UNKNOWN)
-    if names := _workload_names([workload for workload in restored if workload.usb_device]):
+    if names := tuple(name for name in copy.restored if blueprint.workloads[name].usb_device):
         yield Part(PartKind.USB_SERVER, site, THIRD_PLACE, Ownership.NEW, workloads=names)
 
 
@@ -289,26 +283,43 @@ def _stretched_cluster_and_replication_links(blueprint: Blueprint) -> Iterator[P
             state = Ownership.OWNED if spanning[0].existing else Ownership.NEW
             names = tuple(cluster.name for cluster in spanning)
             yield Part(PartKind.LINE, site, first, state, clusters=names, to=second)
-    uses: dict[frozenset[str], _LinkUse] = {}
-    for name, workload in sorted(blueprint.workloads.items()):
-        for source, target in blueprint.replication_hops(workload):
-            use = uses.setdefault(frozenset((source, target)), _LinkUse(source, target, []))
-            use.workloads.append(name)
-    for ends, (source, target, users) in uses.items():
+    for ends, (source, target, users) in _uses_of_links(blueprint).items():
         link = blueprint.links[ends]
         if not link.connected:
             continue
-        running = all(cluster.existing for end in ends for cluster in blueprint.clusters_at(end))
-        asked = AnswerKey("link", link.name, "replica_mbps") in blueprint.unknown
-        state = Ownership.UNKNOWN if running or asked else Ownership.NEW
         yield Part(
             PartKind.LINE,
             source,
             Place(Area.SITE, source),
-            state if link.mbps is None else Ownership.OWNED,
+            link_ownership(blueprint, link),
             workloads=tuple(users),
             to=Place(Area.SITE, target),
         )
+
+
+def _uses_of_links(blueprint: Blueprint) -> dict[frozenset[str], _LinkUse]:
+    """Return the links that carry replicas, or a backup on which a recovery relies."""
+    uses: dict[frozenset[str], _LinkUse] = {}
+    for name, workload in sorted(blueprint.workloads.items()):
+        hops, copy = (
+            [*blueprint.replication_hops(workload)],
+            blueprint.sites[workload.site].backup.offsite,
+        )
+        if workload.offsite and workload.offsite.is_backup and copy and copy.place.site:
+            hops.append((workload.site, copy.place.site))
+        for source, target in dict.fromkeys(hops):
+            use = uses.setdefault(frozenset((source, target)), _LinkUse(source, target, []))
+            use.workloads.append(name)
+    return uses
+
+
+def link_ownership(blueprint: Blueprint, link: Link) -> Ownership:
+    """Return whether a link exists at a known speed, at an unknown one, or is still to be sized."""
+    if link.mbps is not None:
+        return Ownership.OWNED
+    running = all(own.existing for end in link.between for own in blueprint.clusters_at(end))
+    asked = AnswerKey("link", link.name, "replica_mbps") in blueprint.unknown
+    return Ownership.UNKNOWN if running or asked else Ownership.NEW
 
 
 def _cross_site_array_licences(blueprint: Blueprint, parts: Sequence[Part]) -> list[Part]:

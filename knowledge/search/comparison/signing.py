@@ -125,7 +125,8 @@ def changes_since_signing(
         design = design_stored_in_signature(signature)
         if design is None:
             return None
-        then = nearest = advise(with_accepted_upgrades(design, (signature,)), signature.date)
+        until_then = (*advice.design.signed[:version], signature)
+        then = nearest = advise(with_accepted_upgrades(design, until_then), signature.date)
     present = with_accepted_upgrades(_design_for_signature(advice.design), advice.design.signed)
     if not signature.assessed:
         # Compare like with like: this signature has no machines.

@@ -31,6 +31,10 @@ from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers import backups, hosts_to_buy
 from knowledge.search.proposals.answers.controllers import third_sites_needing_a_controller
 from knowledge.search.proposals.answers.encryption import propose_encryption
+from knowledge.search.proposals.answers.offsite_backup import (
+    OF_OFFSITE_BACKUP,
+    propose_offsite_backups,
+)
 from knowledge.search.proposals.answers.outside_cluster import (
     propose_outside_controllers,
     propose_witness_devices,
@@ -98,7 +102,13 @@ def advice_with_completed_proposals(
 def _without_derived_proposals(design: Design) -> Design:
     """Return the design without the proposals that each completion works out anew."""
     proposed = {
-        name: without_outside_devices(without_1_gbps_network_proposals(answers))
+        name: {
+            key: value
+            for key, value in without_outside_devices(
+                without_1_gbps_network_proposals(answers)
+            ).items()
+            if key not in OF_OFFSITE_BACKUP
+        }
         for name, answers in design.proposed.items()
         if name != WHOLE_DESIGN
     }
@@ -111,7 +121,7 @@ def _added_controller_sites(advice: Advice) -> set[str]:
 
 
 def _with_safeguards(design: Design, advice: Advice | None) -> Design:
-    """Return the design with the controllers, witness devices and encryption that it lacks."""
+    """Return the design with the controllers, devices, encryption and off-site backups it lacks."""
     if advice is None:
         return with_proposed_answers(design, propose_encryption(design, blueprint=None))
     thirds = sorted(third_sites_needing_a_controller(advice))
@@ -120,7 +130,7 @@ def _with_safeguards(design: Design, advice: Advice | None) -> Design:
     )
     for propose in (propose_outside_controllers, propose_witness_devices, propose_encryption):
         design = with_proposed_answers(design, propose(design, blueprint_of(advice)))
-    return design
+    return with_proposed_answers(design, propose_offsite_backups(advice))
 
 
 def _all_proposed_answers(advice: Advice | None, design: Design, *, sized: bool) -> Proposed:
@@ -150,7 +160,7 @@ def _all_proposed_answers(advice: Advice | None, design: Design, *, sized: bool)
             answers["adapters_speed"] = "from-25"
         if advice:
             answers.update(propose_1_gbps_network_if_tiny(advice, site))
-            answers.update(backups.propose_offsite_purchases(advice, site))
+            answers.update(backups.propose_azure_line(advice, site))
         answers.update(
             _propose_witness_share_on_device(design, site, known, has_partner=site.name in joined)
         )

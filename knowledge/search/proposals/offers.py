@@ -5,18 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from facts.answers import site_answers as answers_of_site
 from facts.design import Design, Entity
 from facts.question_bank import Value, by_id
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.checks.offsite import (
     azure_replication_links,
-    disaster_recovery_deadlines,
-    offsite_restore_throughput_needed,
 )
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
+from knowledge.estate.blueprint.backup import NEW_STORE, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import Blueprint, Event, Workload
+from knowledge.estate.blueprint.parts import Area
+from knowledge.estate.capacity.offsite_restores import (
+    disaster_recovery_deadlines,
+    offsite_restore_throughput_needed,
+)
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE, BANDWIDTH, HOUR_S, LEAD_TIME, THROUGHPUT
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -84,7 +89,7 @@ def _answers_for_azure_recovery(best: Advice, homes: set[str]) -> _BySite:
     return {
         link.source: {
             "offsite.azure": "yes",
-            **_answer_capped_at_maximum(BANDWIDTH, link.line_needed),
+            **_answer_capped_at_maximum(BANDWIDTH, link.sold_mbps),
         }
         for link in azure_replication_links(
             _blueprint_if_answered_yes(best, homes, "offsite.azure")
@@ -123,6 +128,9 @@ def unstated_backup_figures_needed(
     needs = (need for workload in restored for need in workload.requirements)
     ages = [need.rpo // HOUR_S for need in needs if need.event is Event.SITE and need.rpo]
     figures = _answer_capped_at_maximum(AGE, min([DAY_HOURS, *ages]))
+    stated = answers_of_site(site)
+    if stated.get("standing") == "yes" and stated.keys().isdisjoint((OFFSITE_BACKUP, NEW_STORE)):
+        figures[NEW_STORE] = Area.THIRD.value  # or the backup would count as existing
     if soonest < inf:
         lead = stated_number_or_none(site.answers.get(LEAD_TIME, ""))
         if lead is None:

@@ -9,10 +9,10 @@ from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE
-from knowledge.estate.assessment.checks.offsite import disaster_recovery_deadlines
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Workload
+from knowledge.estate.capacity.offsite_restores import disaster_recovery_deadlines
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE, HOUR_S, LEAD_TIME
 from knowledge.estate.planning.reader import stated_number_or_none

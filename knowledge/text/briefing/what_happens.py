@@ -72,11 +72,14 @@ def way_outage_and_loss_entries(
             outage = standing_label(cell.standing, language)
     if cell.loses_all_data:
         loss = phrase("briefing.loss.all", language)
-    standing = cell.standing
+    way, standing = recovery_way_text(cell.way, language, provider), cell.standing
+    if cell.restored_loss:
+        way = phrase("briefing.offsite-restore", language)
+        loss = _worst_case_duration_text(cell.restored_loss, "loss", language)
     if standing.needs_attention and standing in (cell.outage.standing, cell.loss.standing):
         standing = Standing.NOT_REQUIRED
     return (
-        Entry(recovery_way_text(cell.way, language, provider), "", standing),
+        Entry(way, "", standing),
         Entry(outage, _required_limit_text(cell.outage, language), cell.outage.standing),
         Entry(loss, _required_limit_text(cell.loss, language), cell.loss.standing),
     )

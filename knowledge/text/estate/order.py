@@ -165,8 +165,8 @@ def item_quantity_text(item: Item, language: str) -> str:
         if has_placeholder_quantity(item):
             return phrase("order.to-be-sized", language)
         text = f"{text} {item_unit_label(item, language)}"
-    if item.kind is Kind.LINE:
-        text = needed_bandwidth_text(item.count - item.above_least, item.count, language)
+    if item.above_least:
+        text = phrase("capacity.bandwidth-assumed", language, speed=text)
     return mark_if_minimum_or_doubtful(text, item, language)
 
 

@@ -219,8 +219,7 @@ def _specification_for_customer(
         case Kind.LINE if not blueprint.terms.prices:
             speed = format_mbps_range(item.count, item.count, language)
             if item.above_least:
-                needed = format_mbps_range(item.count - item.above_least, item.count, language)
-                speed = phrase("order.spec.line.assumed", language, speed=speed, needed=needed)
+                speed = phrase("capacity.bandwidth-assumed", language, speed=speed)
             if item.at_least:
                 key = "order.spec.line.unsized" if item.count == 1 else "order.at-least"
                 speed = phrase(key, language, quantity=speed)

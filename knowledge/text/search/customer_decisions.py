@@ -18,6 +18,7 @@ from knowledge.briefing.choices.fixes import platforms_following_from
 from knowledge.briefing.choices.joined_cures import steps_with_their_start
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.load import unordered_backup_bandwidths
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.planning.build import blueprint_of
@@ -430,7 +431,10 @@ def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
     keys = [f"{condition.proviso}.{'optional' if condition.is_advice else 'advice'}"]
     if (hours := common_lead_hours(words.advice, condition)) is not None:
         keys.insert(0, f"{condition.proviso}.within")
-    return words.first_existing_decision_phrase(*keys, hours=hours, **values)
+    texts = [words.first_existing_decision_phrase(*keys, hours=hours, **values)]
+    for key, mbps in unordered_backup_bandwidths(blueprint_of(words.advice), condition).items():
+        texts.append(words.first_existing_decision_phrase(f"restore-hosts.{key}", mbps=f"{mbps:,}"))
+    return join_sentences(texts, words.language)
 
 
 def _missed_requirements_clause(

@@ -78,6 +78,21 @@
   values: {longest_hours: 24, margin_percent: 25, step_mb_s: 10, least_mb_s: 50}
   checked: 2026-12-29
 
+- id: new-off-site-backup-follows-the-targets
+  en: >-
+    A new off-site backup is sent at intervals of half its RPO, which leaves the other half for the transfer. Half of the RTO is allowed for replacement hosts, if that is 24 hours or more. Unless it is preferred, it is not relied on for an RPO below 8 hours.
+  ja: >-
+    新設する遠隔地バックアップは RPO の半分の間隔で転送し、残りの半分を転送時間に充てる。RTO の半分が 24 時間以上であれば、その時間を代替のホストの準備に充てる。希望がない限り、8 時間未満の RPO には使用しない。
+  sources:
+    - {id: redundancy-replication-backup, section: Backup vs. replication}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: A copy protects only once it has arrived. Servers come within a day only under a contract, so a shorter wait has to be specified.
+    ja: コピーは、転送が完了して初めて復旧に使用できる。サーバーを 1 日以内に用意するには事前の契約が必要であるため、それより短い時間は指定された場合にだけ使用する。
+  values: {least_lead_hours: 24, least_loss_hours: 8}
+  checked: 2027-01-01
+
 - id: backup-store-ports-follow-its-throughput
   en: >-
     A backup store gets 2 ports, of 1 Gbps up to 100 MB/s, of 10 Gbps up to 1000 MB/s, and of 25 Gbps beyond, for the restore or the daily backups. A faster restore has to be shown by a test, and traffic beyond the ports of the hosts is not counted on.

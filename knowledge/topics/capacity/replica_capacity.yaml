@@ -55,6 +55,20 @@
   values: {growth_percent: 30}
   checked: 2026-12-25
 
+- id: links-are-sold-in-steps
+  en: >-
+    A new or raised WAN link is ordered at the next usual speed: 10, 20, 30, 50, 100, 200, 300, 500, 1000, 2000, 3000, 5000 or 10000 Mbps, and in multiples of the last above that.
+  ja: 新設または増速する回線は、一般的な品目 (10、20、30、50、100、200、300、500、1000、2000、3000、5000、10000 Mbps、それ以上は最大の品目の倍数) に切り上げて調達する。
+  sources:
+    - {id: site-recovery-deployment-planner, section: Growth factor and percentile values used}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The planner gives only the bandwidth that is needed. Carriers sell fixed speeds, and their steps differ, so ask for a quotation.
+    ja: プランナーが示すのは必要な帯域幅だけである。回線は決まった品目で提供され、品目は事業者ごとに異なるため、見積もりで確認する。
+  values: {step_1_mbps: 10, step_2_mbps: 20, step_3_mbps: 30, step_4_mbps: 50, step_5_mbps: 100, step_6_mbps: 200, step_7_mbps: 300, step_8_mbps: 500, step_9_mbps: 1000, step_10_mbps: 2000, step_11_mbps: 3000, step_12_mbps: 5000, step_13_mbps: 10000}
+  checked: 2027-01-01
+
 - id: first-copy-within-a-week
   en: >-
     If the initial replication would take more than 7 days over the link, transport it on external media.

@@ -28,7 +28,11 @@ from knowledge.estate.capacity.product_ratios import (
     strictest_vcpu_ratio_on_cluster,
 )
 from knowledge.estate.capacity.replica_line import FALLS_BEHIND, KEEPS_UP
-from knowledge.estate.capacity.replication import Replication, link_must_be_ordered
+from knowledge.estate.capacity.replication import (
+    Replication,
+    awaits_signed_upgrade,
+    link_must_be_ordered,
+)
 from knowledge.estate.capacity.site_capacity import (
     VENDOR_ROOM,
     Case,
@@ -316,13 +320,17 @@ def _disk_space_row_for_maintenance(cluster: Cluster, capacity: SiteCapacity) ->
 
 def site_link_bandwidth_row(blueprint: Blueprint, replication: Replication) -> Row | Unchecked:
     """Return the row on whether a link between two sites carries the changes of all its copies."""
-    link = blueprint.links[frozenset((replication.source, replication.target))]
-    timed = not blueprint.workloads_bound_by_site_loss_rpo.isdisjoint(replication.workloads)
-    if replication.line is None and not (timed and replication.line_needed):
+    link = blueprint.links.get(frozenset((replication.source, replication.target)))
+    copy = blueprint.sites[replication.source].backup.offsite
+    timed = bool(replication.backup_mbps and copy and copy.restored)
+    timed |= not blueprint.workloads_bound_by_site_loss_rpo.isdisjoint(replication.workloads)
+    if link is None or (replication.line is None and not (timed and replication.line_needed)):
         return Unchecked(Measure.BANDWIDTH, f"{replication.source} → {replication.target}")
     rates = {AnswerKey("workload", name, CHANGE_RATE) for name in replication.workloads}
     missing = sorted(rates.intersection(blueprint.unknown))
     to_order = link_must_be_ordered(blueprint, replication)
+    if replication.sending_mbps - replication.backup_mbps <= (replication.line or 0):
+        to_order |= awaits_signed_upgrade(blueprint, replication)  # as 1.7 did for a backup
     if replication.line is None and not to_order:
         missing.append(AnswerKey("link", link.name, "replica_mbps"))
     return replace(
@@ -341,15 +349,9 @@ def bandwidth_row(
 
     A link that is still ``to_order`` is taken to have the speed that it needs.
     """
-    reason: str
-    status, reason = Status.MET, Cause.LINE_TO_ORDER if to_order else Cause.FITS
-    if link.best and link.worst and link.line_needed > link.worst.line:
-        status, reason = Status.AT_RISK, "line-behind-in-peaks"
-        if link.best.verdict == FALLS_BEHIND:
-            status, reason = Status.NOT_MET, "line-too-slow"
-        elif link.worst.verdict == KEEPS_UP:
-            reason = "line-without-growth"
-    cluster = blueprint.workloads[link.workloads[0]].cluster
+    status, reason = (Status.MET, Cause.LINE_TO_ORDER) if to_order else _judge_link_speed(link)
+    senders = link.workloads or sorted(blueprint.workloads_by_site[link.source])
+    cluster = blueprint.workloads[senders[0]].cluster
     row = Row(
         workload="",
         cluster=cluster,
@@ -358,12 +360,26 @@ def bandwidth_row(
         status=status,
         reason=reason,
         required=link.line_needed,
-        achieved=_supply_as_span(link.line_needed if to_order else link.line),
+        achieved=_supply_as_span(link.sold_mbps if to_order else link.line),
         values=(("source", link.source), ("target", link.target)),
         records=("replication-needs-bandwidth-for-the-changes",),
     )
     unsized = (AnswerKey("workload", name, "disk_gb") for name in link.left_out)
     return _row_with_missing_figures(row, [*unsized, *missing])
+
+
+def _judge_link_speed(link: Replication) -> tuple[Status, str]:
+    """Return the status of a link at its specified speed, and the reason."""
+    if link.line is None or link.line_needed <= link.line:
+        return Status.MET, Cause.FITS
+    if link.backup_mbps > link.line or (link.best and link.best.verdict == FALLS_BEHIND):
+        return Status.NOT_MET, "line-too-slow"
+    if link.line_needed > link.sending_mbps:
+        return Status.NOT_MET, "line-too-slow-for-restore"
+    if link.sending_mbps - link.backup_mbps <= link.line:
+        return Status.AT_RISK, "line-without-room-for-backup"
+    keeps_up = link.worst and link.worst.verdict == KEEPS_UP
+    return Status.AT_RISK, "line-without-growth" if keeps_up else "line-behind-in-peaks"
 
 
 def _supply_as_span(offered: int | None) -> Span | None:

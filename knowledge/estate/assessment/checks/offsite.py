@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import accumulate
-from math import ceil, inf
+from math import inf
 
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
 from knowledge.estate.assessment.causes import Cause, Mechanism
@@ -19,15 +18,18 @@ from knowledge.estate.blueprint.model import (
     Event,
     OffsiteCopy,
     Origin,
-    Role,
     Workload,
 )
 from knowledge.estate.blueprint.parts import AZURE, Ownership
-from knowledge.estate.capacity.backup_store import MB_PER_GB
 from knowledge.estate.capacity.failures import Span
+from knowledge.estate.capacity.offsite_restores import (
+    disaster_recovery_deadlines,
+    disk_sizes_to_restore,
+    megabytes_restored_by_deadline,
+)
 from knowledge.estate.capacity.replica_changes import data_sent_to_copy
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
-from knowledge.estate.capacity.replication import Replication, replication_over_link
+from knowledge.estate.capacity.replication import Replication, replication_over_link, speed_to_order
 from knowledge.estate.capacity.restore_schedule import MAX_NAMED as MAX_NAMED
 from knowledge.estate.capacity.restore_schedule import RESTORE_TIME as RESTORE_TIME
 from knowledge.estate.capacity.restore_schedule import Slot, restore_seconds_range
@@ -79,40 +81,6 @@ def is_azure_line_ordered(blueprint: Blueprint, site: str) -> bool:
     """Return whether a site gets a new link to Azure, which then has the speed that it needs."""
     parts = blueprint.parts_used_by_site(site)
     return any(part.state is Ownership.NEW and part.to == AZURE for part in parts)
-
-
-def disaster_recovery_deadlines(blueprint: Blueprint) -> dict[str, float]:
-    """Return the seconds within which each workload must be back after a disaster.
-
-    The limit is the workload's own RTO or that of a workload that depends on it, whichever is
-    shorter.
-    """
-    result = dict.fromkeys(blueprint.workloads, inf)
-    for name, workload in reversed(list(blueprint.workloads.items())):
-        for need in workload.requirements:
-            if need.event is Event.SITE and need.rto is not None:
-                result[name] = min(result[name], need.rto)
-        for dependency in blueprint.dependencies[name]:
-            for provider in dependency.providers:
-                result[provider] = min(result[provider], result[name])
-    return result
-
-
-def offsite_restore_throughput_needed(blueprint: Blueprint, site: str, lead_s: int) -> int | None:
-    """Return the MB/s at which every restore from a site's off-site backup meets its deadline.
-
-    Return None if no throughput is enough, or if no deadline requires any.
-    """
-    due, fixed = disaster_recovery_deadlines(blueprint), lead_s + figure(RESTORE_TIME, "longest_s")
-    restores = _offsite_restore_recoveries(
-        blueprint, site, _offsite_copies_by_site(blueprint, CopyTrait.BACKUP).get(site, ())
-    )
-    rates = [
-        recovery.restored_mb / (due[name] - fixed) if due[name] > fixed else inf
-        for name, recovery in restores
-    ]
-    rate = max(rates, default=0)
-    return ceil(rate) if 0 < rate < inf else None
 
 
 def azure_bandwidth_rows_and_skipped_checks(blueprint: Blueprint) -> Iterator[Row | Unchecked]:
@@ -223,15 +191,8 @@ def _offsite_restore_recoveries(
         1 + blueprint.max_growth_percent_at(site) / 100,
     )
     queue = sorted((workload for workload, _ in protected), key=lambda workload: due[workload.name])
-    disks = {
-        workload.name: [
-            vm.size.disk for vm in workload.machines_in_roles(*Role) if not vm.is_replica
-        ]
-        for workload in queue
-    }
-    totals = accumulate(sum(filter(None, sizes)) * MB_PER_GB for sizes in disks.values())
-    restored_by = {due[name]: total for name, total in zip(disks, totals, strict=True)}
-    unsized = [name for name, sizes in disks.items() if None in sizes][:MAX_NAMED]
+    restored_by = megabytes_restored_by_deadline(blueprint, site, due)
+    unsized = [own.name for own in queue if None in disk_sizes_to_restore(own)][:MAX_NAMED]
     for workload, copy in protected:
         size_mb = restored_by[due[workload.name]]
         outage = restore_seconds_range(size_mb, growth, copy.restore_mb_s, copy.lead_s)
@@ -266,9 +227,10 @@ def _replication_to_azure(blueprint: Blueprint, site: str, protected: _Protected
         for workload, copy in protected
         for vm in workload.machines
     ]
-    return replication_over_link(
+    link = replication_over_link(
         site, "Azure", protected[0][1].mbps, sent, blueprint.max_growth_percent_at(site)
     )
+    return replace(link, sold_mbps=speed_to_order(blueprint, link.line_needed, site))
 
 
 def _azure_failover_recoveries(

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 from facts.question_bank import UNKNOWN
 from facts.tiers import SURVIVE_CORRUPTION
-from knowledge.estate.blueprint.backup import METHOD, SHARED_METHOD
+from knowledge.estate.assessment.causes import Mechanism
+from knowledge.estate.blueprint.backup import METHOD, SHARED_METHOD, OffsiteBackup
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Workload
 
 _ABSENT = {"none": "no_backup", "checkpoints": "checkpoints_only"}
@@ -45,11 +46,32 @@ def is_backed_up_offsite(blueprint: Blueprint, workload: Workload) -> bool | Non
 
 def has_data_only_at_its_site(blueprint: Blueprint, workload: Workload) -> bool:
     """Return whether a workload keeps data, and is known to have no copy or backup elsewhere."""
+    return (
+        has_data_without_remote_replica(blueprint, workload)
+        and is_backed_up_offsite(blueprint, workload) is False
+    )
+
+
+def has_data_without_remote_replica(blueprint: Blueprint, workload: Workload) -> bool:
+    """Return whether a workload keeps data, and has no method against the loss of its site."""
     if not workload.stateful or workload.offsite:
         return False
-    if workload.copy and blueprint.clusters[workload.copy.target].site != workload.site:
-        return False
-    return is_backed_up_offsite(blueprint, workload) is False
+    return not workload.copy or blueprint.clusters[workload.copy.target].site == workload.site
+
+
+def offsite_backup_holding(blueprint: Blueprint, workload: Workload) -> OffsiteBackup | None:
+    """Return the off-site backup that has all data of a workload, if there is one."""
+    subjects = (("workload", workload.name), ("site", workload.site))
+    gaps = (
+        (own.subject, own.name) in subjects
+        and own.effect.status == "not-met"
+        and not {Mechanism.RESTORE_BACKUP, Mechanism.RESTORE_CLEAN_BACKUP}.isdisjoint(
+            own.effect.via
+        )
+        for own in blueprint.denials
+    )
+    is_whole = is_backed_up_offsite(blueprint, workload) and not any(gaps)
+    return blueprint.sites[workload.site].backup.offsite if is_whole else None
 
 
 def _backup_coverage_of(blueprint: Blueprint, workload: Workload) -> Coverage:

@@ -109,7 +109,8 @@ class PartsLeft:
             in_azure = (PartKind.AZURE, PartKind.LINE, *balancers, *devices)
             if not all(AZURE in places_of_part(kind) for kind in in_azure):
                 denied.update(copy_kind_ids_with_trait(CopyTrait.IN_AZURE))
-            if not all(THIRD_PLACE in places_of_part(kind) for kind in (PartKind.BACKUP, *devices)):
+            has_devices = all(THIRD_PLACE in places_of_part(kind) for kind in devices)
+            if not (has_devices and places_of_part(PartKind.BACKUP)):
                 denied.update(copy_kind_ids_with_trait(CopyTrait.BACKUP))
         return denied
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from itertools import accumulate
 from math import ceil
 
-from knowledge.estate.assessment.checks.offsite import disaster_recovery_deadlines
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Role, Workload
+from knowledge.estate.capacity.offsite_restores import disaster_recovery_deadlines
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,9 @@
-"""A new backup store as an item of the order list, with the figures that it has to deliver."""
+"""New storage for backups as items of the order list, with the figures that it has to deliver."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from math import ceil
 from typing import NamedTuple
 
 from facts.sections.prices import Kind
@@ -18,8 +19,10 @@ from knowledge.estate.blueprint.backup import (
     RETENTION,
     Backup,
 )
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Machine
 from knowledge.estate.capacity.backup_store import backup_store_size_needed, store_port_gbps_needed
+from knowledge.estate.planning.offsite import THROUGHPUT
+from knowledge.tables.storage_space import GIB, TB
 
 
 class _BackupFigure(NamedTuple):
@@ -69,3 +72,35 @@ def _known_backup_figures(backup: Backup) -> Iterator[_BackupFigure]:
         yield _BackupFigure("restore-rate", backup.restore_mb_s, RESTORE_RATE in backup.proposed)
     if backup.is_isolated:
         yield _BackupFigure("isolated", "", ISOLATED in backup.proposed)
+
+
+def offsite_backup_items(blueprint: Blueprint, site: str) -> Iterator[Item]:
+    """Yield the storage for a site's off-site backup, which is ordered where it stands."""
+    backup = blueprint.sites[site].backup
+    if (copy := backup.offsite) is None:
+        return
+    names = sorted(blueprint.workloads_by_site[site] - backup.left_out)
+    machines = [vm for name in names for vm in blueprint.workloads[name].stated_members]
+    terabytes = terabytes_with_growth(blueprint, machines)
+    details: Values = (("with-history" if copy.keeps_history else "one-full-backup", ""),)
+    if copy.keeps_history:
+        terabytes = max(terabytes, backup_store_size_needed(blueprint, site).terabytes)
+    if copy.restored and copy.restore_mb_s:
+        name = "restore-rate.proposed" if THROUGHPUT in copy.proposed else "restore-rate"
+        details += ((name, copy.restore_mb_s),)
+    yield Item(
+        site=copy.place.site or site,
+        kind=Kind.BACKUP_CAPACITY,
+        count=terabytes,
+        at_least=not all(vm.size.disk for vm in machines),
+        details=details,
+    )
+
+
+def terabytes_with_growth(blueprint: Blueprint, machines: Iterable[Machine]) -> int:
+    """Return the whole TB that hold the disks of some VMs once, and at least 1."""
+    disks = (
+        (vm.size.disk or 0) * GIB * (100 + blueprint.clusters[vm.cluster].growth_percent) / 100
+        for vm in machines
+    )
+    return max(1, ceil(sum(disks) / TB))

@@ -12,7 +12,11 @@ from knowledge.estate.assessment.checks.offsite import (
     is_azure_line_ordered,
 )
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.ordering.backup_store import backup_store_item
+from knowledge.estate.assessment.ordering.backup_store import (
+    backup_store_item,
+    offsite_backup_items,
+    terabytes_with_growth,
+)
 from knowledge.estate.assessment.ordering.hardware import (
     split_capacity_by_media,
     usable_space_to_order,
@@ -21,8 +25,12 @@ from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, FOR_SMALL
 from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
-from knowledge.estate.capacity.backup_lines import backup_mbps_between
-from knowledge.estate.capacity.replication import Replication, link_must_be_ordered
+from knowledge.estate.capacity.replication import (
+    Replication,
+    awaits_signed_upgrade,
+    link_must_be_ordered,
+    next_sold_mbps,
+)
 from knowledge.estate.capacity.site_capacity import SiteCapacity, grown_size_percent
 from knowledge.estate.licensing import windows
 from knowledge.estate.planning.beside_hosts.devices import SMALL_SERVER
@@ -72,13 +80,15 @@ def items_for_new_parts(
             yield from _small_server_items(blueprint, part)
         elif part.kind is PartKind.BACKUP_STORE:
             yield backup_store_item(blueprint, site, _building_number_as_item_details(part))
-        elif part.kind in (PartKind.BACKUP, PartKind.AZURE) and not part.place.site:
-            yield from _offsite_copy_items(blueprint, part)
+        elif part.kind is PartKind.BACKUP and not part.place.site:
+            yield from offsite_backup_items(blueprint, site)
+        elif part.kind is PartKind.AZURE:
+            yield from _azure_items(blueprint, part)
         else:
             yield from _items_for_part_needing_no_sizing(part)
     for part in blueprint.infrastructure:
         if part.kind is PartKind.BACKUP and part.place.site == site:  # another site's copy
-            yield from _offsite_copy_items(blueprint, part)
+            yield from offsite_backup_items(blueprint, part.site)
 
 
 def _items_for_part_needing_no_sizing(part: Part) -> Iterator[Item]:
@@ -139,24 +149,26 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
             other for other in links if {other.source, other.target} == {site, link.target}
         ]
         busier = link is max(both_directions, key=lambda other: other.line_needed)
-        if busier and (link_must_be_ordered(blueprint, link) or _awaits_upgrade(blueprint, link)):
-            at_least = any(other.left_out for other in both_directions)
-            mbps = link.line_needed + backup_mbps_between(blueprint, link.source, link.target)
-            item = Item(site, Kind.LINE, max(1, mbps), "", at_least)
-            above = link.line_needed - max(other.least_needed for other in both_directions)
-            yield replace(item, details=(("to", link.target),), above_least=above)
+        if busier and (
+            link_must_be_ordered(blueprint, link) or awaits_signed_upgrade(blueprint, link)
+        ):
+            yield _new_link_item(link, both_directions)
     yield from _planned_link_upgrade_items(blueprint, site)
     if is_azure_line_ordered(blueprint, site):
         link = next(link for link in azure_replication_links(blueprint) if link.source == site)
-        item = Item(site, Kind.LINE, max(1, link.line_needed), at_least=bool(link.left_out))
-        above = link.line_needed - link.least_needed
-        yield replace(item, details=(("to", link.target),), above_least=above)
+        yield _new_link_item(link, [link])
 
 
-def _awaits_upgrade(blueprint: Blueprint, link: Replication) -> bool:
-    built = blueprint.links.get(frozenset((link.source, link.target)))
-    is_too_slow = link.line is not None and link.line < link.line_needed
-    return is_too_slow and built is not None and built.has_accepted_upgrade
+def _new_link_item(link: Replication, directions: Sequence[Replication]) -> Item:
+    least = next_sold_mbps(max(own.least_needed for own in directions))
+    return Item(
+        site=link.source,
+        kind=Kind.LINE,
+        count=max(1, link.sold_mbps),
+        at_least=any(own.left_out for own in directions),
+        details=(("to", link.target),),
+        above_least=max(0, link.sold_mbps - least),
+    )
 
 
 def _planned_link_upgrade_items(blueprint: Blueprint, site: str) -> Iterator[Item]:
@@ -296,20 +308,11 @@ def _array_and_capacity_items(
         yield replace(part, details=(*purpose, *part.details, *per_array, *where))
 
 
-def _offsite_copy_items(blueprint: Blueprint, part: Part) -> Iterator[Item]:
-    workloads, backup = blueprint.workloads, blueprint.sites[part.site].backup
-    machines = [
-        vm for name in part.workloads for vm in workloads[name].machines_in_roles(Role.MEMBER)
-    ]
-    if part.kind is PartKind.BACKUP and backup.copy_place:  # it holds what the backup store does
-        names = sorted(blueprint.workloads_by_site[part.site] - backup.left_out)
-        machines = [vm for name in names for vm in workloads[name].stated_members]
-    disks = [
-        (vm.size.disk or 0) * GIB * (100 + blueprint.clusters[vm.cluster].growth_percent) / 100
-        for vm in machines
-    ]
-    kind = Kind.AZURE_CAPACITY if part.kind is PartKind.AZURE else Kind.BACKUP_CAPACITY
-    site = part.place.site or part.site
-    yield Item(site, kind, max(1, ceil(sum(disks) / TB)), at_least=not all(disks))
-    if part.kind is PartKind.AZURE:
-        yield Item(part.site, Kind.AZURE_INSTANCE, len(disks), details=(("azure-needs", ""),))
+def _azure_items(blueprint: Blueprint, part: Part) -> Iterator[Item]:
+    workloads = (blueprint.workloads[name] for name in part.workloads)
+    machines = [vm for own in workloads for vm in own.machines_in_roles(Role.MEMBER)]
+    terabytes = terabytes_with_growth(blueprint, machines)
+    yield Item(
+        part.site, Kind.AZURE_CAPACITY, terabytes, at_least=not all(vm.size.disk for vm in machines)
+    )
+    yield Item(part.site, Kind.AZURE_INSTANCE, len(machines), details=(("azure-needs", ""),))

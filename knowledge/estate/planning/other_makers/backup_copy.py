@@ -1,33 +1,244 @@
-"""Places the new storage that holds a copy of a site's backups."""
+"""Builds the off-site backup of each site: its place, and its specified or proposed figures."""
 
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import replace
+from math import ceil
 
+from facts.answers import BLANKS, Answer
 from facts.design import Design
+from facts.planned.values import planned_values_by_question
+from facts.question_bank import NOT_APPLICABLE
+from facts.sections.prices import Kind
+from facts.versions.accepted_upgrades import signed_quantity
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.backup import NEW_STORE, OFFSITE_BACKUP, SECOND_SITE
+from knowledge.estate.blueprint.backup import (
+    HOUR_S,
+    INTERVAL,
+    LEAD_TIME,
+    NEW_STORE,
+    OFFSITE_BACKUP,
+    OWNED,
+    SECOND_SITE,
+    OffsiteBackup,
+)
 from knowledge.estate.blueprint.model import Blueprint
-from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, place_of_site
+from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, Ownership, Place, place_of_site
+from knowledge.estate.capacity.backup_store import (
+    BITS,
+    PROPOSAL,
+    backup_copy_mbps,
+    restore_rate_with_margin,
+)
+from knowledge.estate.capacity.offsite_restores import (
+    disaster_recovery_deadlines,
+    offsite_restore_throughput_needed,
+    seconds_allowed_for_replacement_hosts,
+    tightest_disaster_rpo,
+    workloads_restored_from_offsite,
+)
+from knowledge.estate.capacity.replication import Replication, replications_between_sites
+from knowledge.estate.planning.clusters import build_link
+from knowledge.estate.planning.offsite import AGE, THROUGHPUT
+from knowledge.estate.planning.procurement import ownership_from_answer
 from knowledge.estate.planning.reader import stated_number_or_none
+from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 
+NEW_PLACES = (SECOND_SITE, Area.THIRD)
+_NOT_SPECIFIED = (*BLANKS, NOT_APPLICABLE)
+_Answers = Mapping[str, Answer]
 
-def with_backup_copies(blueprint: Blueprint, advice: Advice) -> Blueprint:
-    """Return the blueprint with the place of each backup copy whose storage is to be ordered."""
-    copied = {}
-    for name, site in blueprint.sites.items():
-        wanted = resolved_answers_of(advice).sites[name][NEW_STORE].value
-        is_refused = advice.design.site(name).answers.get(OFFSITE_BACKUP) == "no"
-        if wanted not in (SECOND_SITE, Area.THIRD) or is_refused:
-            continue
-        if has_backups(blueprint, name):
-            target = wanted == SECOND_SITE and site_for_backup_copy(blueprint, advice.design, name)
-            place = place_of_site(target) if target else THIRD_PLACE
-            backup = replace(site.backup, is_copied=True, copy_place=place)
-            copied[name] = replace(site, backup=backup)
-    return replace(blueprint, sites={**blueprint.sites, **copied}) if copied else blueprint
+
+def with_offsite_backups(blueprint: Blueprint, advice: Advice) -> Blueprint:
+    """Return the blueprint with each site's off-site backup, and the link that it takes."""
+    copies = {
+        site: copy
+        for site in blueprint.sites
+        if (copy := _build_offsite_backup(blueprint, advice, site))
+    }
+    links = dict(blueprint.links)
+    for site, copy in copies.items():
+        ends = frozenset((site, copy.place.site))
+        if copy.place.site and (copy.restored or ends in blueprint.line_speeds):
+            links.setdefault(ends, build_link(advice, site, copy.place.site))
+    built = _with_copies(replace(blueprint, links=links), copies) if copies else blueprint
+    if not any(copy.place.site for copy in copies.values()):
+        return built
+    limited = {
+        link.source: _limited_by_link(copies[link.source], link)
+        for link in replications_between_sites(built)
+        if link.source in copies and copies[link.source].place.site == link.target
+    }
+    return _with_copies(built, limited)
+
+
+def _with_copies(blueprint: Blueprint, copies: Mapping[str, OffsiteBackup]) -> Blueprint:
+    """Enter the copies at their sites, and their figures at the workloads that rely on them."""
+    sites, workloads = dict(blueprint.sites), dict(blueprint.workloads)
+    for site, copy in copies.items():
+        place = copy.place if copy.state is Ownership.NEW else None
+        backup = replace(sites[site].backup, offsite=copy, is_copied=True, copy_place=place)
+        sites[site] = replace(sites[site], backup=backup)
+        for name in copy.restored:
+            if own := workloads[name].offsite:
+                own = replace(
+                    own, interval_s=copy.age_s, restore_mb_s=copy.restore_mb_s, lead_s=copy.lead_s
+                )
+                workloads[name] = replace(workloads[name], offsite=own)
+    return replace(blueprint, sites=sites, workloads=workloads)
+
+
+def _build_offsite_backup(blueprint: Blueprint, advice: Advice, site: str) -> OffsiteBackup | None:
+    answers = resolved_answers_of(advice).sites[site]
+    if place := _place_of_new_storage(blueprint, advice, site):
+        return new_offsite_backup(blueprint, site, answers, place)
+    copy = _offsite_backup_as_specified(blueprint, site, answers)
+    if answers[OFFSITE_BACKUP].value != "yes" and not copy.restored:
+        return None
+    if answers[NEW_STORE].value == "none":
+        return copy
+    if copy.restored and signed_quantity(advice.design, Kind.BACKUP_CAPACITY, site):
+        return replace(copy, state=Ownership.NEW)  # releases up to 1.7 ordered it at any site
+    exists = answers["standing"].value == "yes" or (copy.restored and answers[OWNED].value == "yes")
+    return copy if exists else replace(copy, state=Ownership.UNKNOWN)
+
+
+def _place_of_new_storage(blueprint: Blueprint, advice: Advice, site: str) -> Place | None:
+    """Return where storage for the copy is ordered. A new backup that is relied on needs some."""
+    answers, entity = resolved_answers_of(advice).sites[site], advice.design.site(site)
+    wanted = answers[NEW_STORE].value
+    if entity.answers.get(OFFSITE_BACKUP) == "no" or not has_backups(blueprint, site):
+        return None
+    if wanted in NEW_PLACES:
+        target = wanted == SECOND_SITE and site_for_backup_copy(blueprint, advice.design, site)
+        return place_of_site(target) if target else THIRD_PLACE
+    is_new = _is_backup_new(answers) or OFFSITE_BACKUP in planned_values_by_question(entity)
+    is_needed = wanted in BLANKS and is_new and workloads_restored_from_offsite(blueprint, site)
+    return THIRD_PLACE if is_needed else None
+
+
+def _is_backup_new(answers: _Answers) -> bool:
+    of_site = ownership_from_answer(answers["standing"], Ownership.NEW)
+    return ownership_from_answer(answers[OWNED], of_site) is Ownership.NEW
+
+
+def _specified_seconds(answers: _Answers, question: str) -> int | None:
+    hours = stated_number_or_none(answers[question].value)
+    return hours and hours * HOUR_S
+
+
+def _offsite_backup_as_specified(
+    blueprint: Blueprint, site: str, answers: _Answers
+) -> OffsiteBackup:
+    age_s = _specified_seconds(answers, AGE)
+    return OffsiteBackup(
+        place=THIRD_PLACE,
+        state=Ownership.OWNED,
+        restored=workloads_restored_from_offsite(blueprint, site),
+        # A copy is no newer than its backup.
+        age_s=age_s and max(age_s, _specified_seconds(answers, INTERVAL) or 0),
+        restore_mb_s=stated_number_or_none(answers[THROUGHPUT].value),
+        lead_s=_specified_seconds(answers, LEAD_TIME),
+    )
+
+
+def new_offsite_backup(
+    blueprint: Blueprint, site: str, answers: _Answers, place: Place
+) -> OffsiteBackup:
+    """Return a copy on new storage. Figures that are not specified follow the recovery targets."""
+    copy = _offsite_backup_as_specified(blueprint, site, answers)
+    reaches = (
+        blueprint.entities[name].answers.get("second_copy.back_to") for name in copy.restored
+    )
+    copy = replace(
+        copy,
+        place=place,
+        state=Ownership.NEW,
+        send_mbps=backup_copy_mbps(blueprint, site),
+        keeps_history=any(reach not in (None, "latest") for reach in reaches),
+    )
+    copy = _with_schedule(copy, blueprint, site, answers)
+    return _with_restore_figures(copy, blueprint, site, answers) if copy.restored else copy
+
+
+def longest_backup_hours_for_copy(blueprint: Blueprint, advice: Advice, site: str) -> int | None:
+    """Return the longest interval of a site's backups that keeps its off-site copy young enough."""
+    answers = resolved_answers_of(advice).sites[site]
+    if _place_of_new_storage(blueprint, advice, site):
+        return _interval_for_age(_age_to_keep(blueprint, site, answers)) // HOUR_S
+    return stated_number_or_none(answers[AGE].value)
+
+
+def _age_to_keep(blueprint: Blueprint, site: str, answers: _Answers) -> int:
+    """Return the seconds of data that a new copy may lose."""
+    usual = 2 * figure(PROPOSAL, "longest_hours") * HOUR_S
+    rpo = tightest_disaster_rpo(blueprint, workloads_restored_from_offsite(blueprint, site))
+    return _specified_seconds(answers, AGE) or min(usual, usual if rpo is None else rpo)
+
+
+def _interval_for_age(age_s: int) -> int:
+    """Return half of an age in whole hours; the other half is left for the transfer."""
+    return max(1, age_s // 2 // HOUR_S) * HOUR_S
+
+
+def _with_schedule(
+    copy: OffsiteBackup, blueprint: Blueprint, site: str, answers: _Answers
+) -> OffsiteBackup:
+    """Add how often the copy is sent, how old it gets, and the bandwidth that this takes."""
+    backup, target_s = blueprint.sites[site].backup, _age_to_keep(blueprint, site, answers)
+    interval_s = _interval_for_age(target_s)
+    backups_s = (
+        backup.interval_s if INTERVAL in backup.proposed else _specified_seconds(answers, INTERVAL)
+    )
+    if backups_s:
+        interval_s = backups_s * max(1, interval_s // backups_s)
+    elif not (copy.age_s or (_is_backup_new(answers) and answers[INTERVAL].value in BLANKS)):
+        return copy  # nobody has said how often the existing backup runs
+    transfer_s = min(interval_s, max(1, (target_s - interval_s) // HOUR_S) * HOUR_S)
+    leaves_no_time = interval_s >= target_s and interval_s > HOUR_S
+    if leaves_no_time:  # no bandwidth would keep the target
+        transfer_s = interval_s
+    copy = replace(
+        copy, interval_s=interval_s, send_mbps=ceil(copy.send_mbps * interval_s / transfer_s)
+    )
+    if answers[AGE].value in _NOT_SPECIFIED:
+        return replace(copy, age_s=interval_s + transfer_s, proposed=copy.proposed | {AGE})
+    return replace(copy, age_s=interval_s + transfer_s) if copy.age_s and leaves_no_time else copy
+
+
+def _with_restore_figures(
+    copy: OffsiteBackup, blueprint: Blueprint, site: str, answers: _Answers
+) -> OffsiteBackup:
+    """Add the wait for replacement hosts, and the speed of a restore that meets the RTOs."""
+    due = disaster_recovery_deadlines(blueprint)
+    allowed_s = seconds_allowed_for_replacement_hosts(min(due[name] for name in copy.restored))
+    if allowed_s and answers[LEAD_TIME].value in BLANKS:
+        copy = replace(copy, lead_s=allowed_s, proposed=copy.proposed | {LEAD_TIME})
+    if copy.lead_s is None:
+        return copy
+    needed = offsite_restore_throughput_needed(blueprint, site, copy.lead_s) or 0
+    if answers[THROUGHPUT].value in BLANKS:
+        rate = restore_rate_with_margin(needed)
+        copy = replace(copy, restore_mb_s=rate, proposed=copy.proposed | {THROUGHPUT})
+    return replace(copy, restore_mbps=needed * BITS)
+
+
+def _limited_by_link(copy: OffsiteBackup, link: Replication) -> OffsiteBackup:
+    """Return a copy at another site with the age and the restore speed that its link allows."""
+    mbps = link.line or link.sold_mbps
+    if not mbps:
+        return copy
+    age_s = copy.age_s
+    if age_s and copy.interval_s:
+        window_s = min(copy.interval_s, age_s - copy.interval_s) or copy.interval_s
+        # On a full link, the copy gets its share of the bandwidth.
+        transfer_s = window_s * link.sending_mbps / mbps
+        age_s = max(age_s, copy.interval_s + ceil(transfer_s / HOUR_S) * HOUR_S)
+    rate = copy.restore_mb_s and min(copy.restore_mb_s, max(1, mbps // BITS))
+    return replace(copy, age_s=age_s, restore_mb_s=rate)
 
 
 def has_backups(blueprint: Blueprint, site: str) -> bool:
@@ -40,11 +251,9 @@ def site_for_backup_copy(blueprint: Blueprint, design: Design, home: str) -> str
     """Return the other site that takes a copy of a site's backups; empty if none does.
 
     It is the one that gets most of the site's other copies, else a recovery site, else the one
-    with the fastest line. A copy that a required restore relies on is judged at a third place.
+    with the fastest line.
     """
     workloads = [blueprint.workloads[name] for name in blueprint.workloads_by_site[home]]
-    if any(workload.offsite and workload.offsite.is_backup for workload in workloads):
-        return ""
     copies = Counter(
         blueprint.clusters[workload.copy.target].site for workload in workloads if workload.copy
     )

@@ -32,15 +32,14 @@ from knowledge.estate.blueprint.backup import (
 )
 from knowledge.estate.blueprint.model import CONTROLLER, AnswerKey, Blueprint, Workload
 from knowledge.estate.blueprint.parts import Ownership
-from knowledge.estate.capacity.backup_store import HISTORY, PROPOSAL, throughput_with_margin
+from knowledge.estate.capacity.backup_store import HISTORY, PROPOSAL, restore_rate_with_margin
 from knowledge.estate.capacity.restore_limits import (
     TOMBSTONE,
     RestoreLimits,
     requirements_relying_on_backup,
 )
 from knowledge.estate.capacity.restore_schedule import Slot, schedule_restores
-from knowledge.estate.planning.offsite import AGE
-from knowledge.estate.planning.other_makers.backup_copy import with_backup_copies
+from knowledge.estate.planning.other_makers.backup_copy import longest_backup_hours_for_copy
 from knowledge.estate.planning.other_makers.backup_traffic import backup_with_network_traffic
 from knowledge.estate.planning.procurement import ownership_from_answer
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -54,8 +53,7 @@ _Answers = Mapping[str, Answer]
 
 
 def with_backup_stores_and_log_backups(blueprint: Blueprint, advice: Advice) -> Blueprint:
-    """Return the blueprint with its log backups, backup stores, their figures and copies."""
-    blueprint = with_backup_copies(blueprint, advice)
+    """Return the blueprint with its log backups, backup stores and their figures."""
     blueprint = _with_site_backups_replaced(
         blueprint, _site_backups_with_stated_log_intervals(blueprint)
     )
@@ -66,8 +64,7 @@ def with_backup_stores_and_log_backups(blueprint: Blueprint, advice: Advice) -> 
     states = {site: backup_store_ownership(answers[site]) for site in limits.sites}
     open_stores = [site for site, state in states.items() if state not in (None, Ownership.OWNED)]
     proposals = {
-        site: _propose_backup_for_new_store(blueprint, limits, site, answers[site])
-        for site in open_stores
+        site: _propose_backup_for_new_store(blueprint, limits, site, advice) for site in open_stores
     }
     # The time to replay logs follows from the interval, and the throughput from that time.
     slots = (
@@ -149,12 +146,13 @@ def _site_backups_with_stated_log_intervals(blueprint: Blueprint) -> dict[str, B
 
 
 def _propose_backup_for_new_store(
-    blueprint: Blueprint, limits: RestoreLimits, site: str, answers: _Answers
+    blueprint: Blueprint, limits: RestoreLimits, site: str, advice: Advice
 ) -> Backup:
     """Return a site's backup with a proposed interval, log backups, retention and isolation.
 
     Stated answers are kept. The restore throughput is proposed later.
     """
+    answers = resolved_answers_of(advice).sites[site]
     names = frozenset(blueprint.workloads_by_site[site])
     backup = replace(blueprint.sites[site].backup, left_out=names - limits.workloads_to_back_up)
     without_logs = names.difference(backup.logs)
@@ -163,7 +161,7 @@ def _propose_backup_for_new_store(
         needed = limits.max_backup_interval_hours_for_rpos(without_logs - databases)
         hours = (
             needed,
-            stated_number_or_none(answers[AGE].value),
+            longest_backup_hours_for_copy(blueprint, advice, site),
             figure(PROPOSAL, "longest_hours"),
         )
         backup = _with_answer_marked_proposed(backup, INTERVAL)
@@ -228,9 +226,7 @@ def _restore_mb_s_to_order(
     needed = limits.restore_mb_s_needed(site, slots)
     if limited and needed is None:
         return None
-    step = figure(PROPOSAL, "step_mb_s")
-    rate = ceil(throughput_with_margin(needed or 0) / step) * step
-    return max(rate, figure(PROPOSAL, "least_mb_s"))
+    return restore_rate_with_margin(needed or 0)
 
 
 def _with_restore_rate_if_unanswered(backup: Backup, rate: int | None, answers: _Answers) -> Backup:

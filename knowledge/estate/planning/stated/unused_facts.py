@@ -11,7 +11,6 @@ from facts.question_bank import by_id
 from knowledge.estate.blueprint.backup import OWNED
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.estate.blueprint.parts import PartKind
-from knowledge.estate.capacity.backup_lines import backup_mbps_between
 from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE, share_places
 from knowledge.estate.planning.offsite import BANDWIDTH, LEAD_TIME, NEW_LINE, THROUGHPUT
 from knowledge.estate.planning.other_makers.vendor_parts import OWN_REPLICATION
@@ -65,10 +64,16 @@ def _unused_equipment(blueprint: Blueprint, site: str) -> Iterator[str]:
 
 def unused_link_questions(blueprint: Blueprint, link: Link) -> Iterator[str]:
     """Yield the questions on the speed of a link that no workload is copied over."""
-    if frozenset(link.between) not in blueprint.links:
+    ends = frozenset(link.between)
+    if ends not in blueprint.links:
+        yield "replica_mbps"
+    hops = (hop for own in blueprint.workloads.values() for hop in blueprint.replication_hops(own))
+    carries_backups = any(
+        (place := site.backup.copy_place) and ends == {name, place.site}
+        for name, site in blueprint.sites.items()
+    )
+    if ends not in blueprint.links or (carries_backups and ends not in map(frozenset, hops)):
         yield "round_trip"
-        if not backup_mbps_between(blueprint, *link.between):
-            yield "replica_mbps"
 
 
 def unused_workload_questions(workload: Workload) -> Iterator[str]:

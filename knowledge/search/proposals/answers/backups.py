@@ -1,10 +1,9 @@
-"""Proposes what backups and off-site copies leave open: storage, line, method and retention."""
+"""Proposes what backups and replicas in Azure leave open: link, method and retention."""
 
 from __future__ import annotations
 
 from facts.answers import site_answers
 from facts.design import Design, Entity
-from facts.planned.values import planned_values_by_question
 from facts.question_bank import UNKNOWN, Value
 from facts.tiers import BACK_TO, is_inherited
 from knowledge.advice import Advice
@@ -14,22 +13,19 @@ from knowledge.estate.blueprint.backup import (
     METHOD,
     NEW_STORE,
     OFFSITE_BACKUP,
-    OWNED,
-    SECOND_SITE,
     SHARED_METHOD,
 )
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint
-from knowledge.estate.blueprint.parts import Area, Ownership
+from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.restore_limits import TOMBSTONE, RestoreLimits
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import BANDWIDTH, NEW_LINE
-from knowledge.estate.planning.other_makers.backup_copy import has_backups, site_for_backup_copy
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.open_points import Proposed, is_unanswered, with_proposed_answers
 
-OF_BACKUPS = frozenset({NEW_STORE, NEW_LINE, METHOD})
+OF_BACKUPS = frozenset({OFFSITE_BACKUP, NEW_STORE, NEW_LINE, METHOD})
 """The proposals for a site that say nothing about its platform."""
 _OUTSIDE_DISKS = "data-outside-backup"
 
@@ -47,37 +43,14 @@ def with_capped_retention(design: Design) -> Design:
     return with_proposed_answers(design, capped) if capped else design
 
 
-def propose_offsite_purchases(advice: Advice, site: Entity) -> dict[str, Value]:
-    """Propose storage for a copy of a site's backups, and its line to Azure."""
-    blueprint, proposed = blueprint_of(advice), dict[str, Value]()
-    if is_unanswered(site.answers, NEW_STORE) and (place := _copy_place(advice, site)):
-        proposed[NEW_STORE] = place
-    if _needs_azure_line(blueprint, site):
-        proposed[NEW_LINE] = "yes"
-    return proposed
+def propose_azure_line(advice: Advice, site: Entity) -> dict[str, Value]:
+    """Propose the link that a new site needs for its replicas in Azure."""
+    return {NEW_LINE: "yes"} if _needs_azure_line(blueprint_of(advice), site) else {}
 
 
-def _is_new(site: Entity) -> bool:
+def is_new_site(site: Entity) -> bool:
+    """Tell whether a site is known not to exist yet."""
     return site_answers(site).get("standing") not in ("yes", UNKNOWN)
-
-
-def _copy_place(advice: Advice, site: Entity) -> str:
-    """Return where storage for a copy of a site's backups is to be ordered; empty for nowhere."""
-    blueprint, wanted = blueprint_of(advice), site_answers(site).get(OFFSITE_BACKUP)
-    is_ours = wanted is None and blueprint.sites[site.name].backup.store is Ownership.NEW
-    if not ((wanted == "yes" or is_ours) and has_backups(blueprint, site.name)):
-        return ""
-    copies = (blueprint.workloads[name].offsite for name in blueprint.workloads_by_site[site.name])
-    restored = [bool(copy and copy.is_backup) for copy in copies]
-    if all(restored):
-        return ""  # their restores have ordered it already
-    if OFFSITE_BACKUP in planned_values_by_question(site):
-        return Area.THIRD.value
-    if not _is_new(site) or site.answers.get(OWNED) in ("yes", UNKNOWN):
-        return ""  # the copy may exist
-    if site_for_backup_copy(blueprint, advice.design, site.name):
-        return SECOND_SITE
-    return "" if is_ours else Area.THIRD.value
 
 
 def _needs_azure_line(blueprint: Blueprint, site: Entity) -> bool:
@@ -86,7 +59,7 @@ def _needs_azure_line(blueprint: Blueprint, site: Entity) -> bool:
     return (
         all(is_unanswered(site.answers, question) for question in (BANDWIDTH, NEW_LINE))
         and any(copy and copy.is_in_azure for copy in copies)
-        and _is_new(site)
+        and is_new_site(site)
     )
 
 
@@ -109,7 +82,7 @@ def with_guest_backups(advice: Advice, pool: AdvicePool) -> Advice:
         site = design.site(blueprint.workloads[denial.name].site)
         kind, owner = ("workload", workload) if question == SHARED_METHOD else ("site", site)
         is_open = is_unanswered(site.answers, METHOD) and is_unanswered(owner.answers, question)
-        is_ours = blueprint.sites[site.name].backup.store is Ownership.NEW and _is_new(site)
+        is_ours = blueprint.sites[site.name].backup.store is Ownership.NEW and is_new_site(site)
         if is_open and is_ours and workload.name in required:
             proposed[f"{kind}:{owner.name}"] = {question: IN_GUESTS}
     return pool.advise(with_proposed_answers(design, proposed)) if proposed else advice

@@ -1,0 +1,86 @@
+"""What the recovery targets for the loss of a site demand of its off-site backup."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from itertools import accumulate
+from math import ceil, inf
+
+from knowledge.estate.blueprint.backup import HOUR_S
+from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
+from knowledge.estate.capacity.backup_store import MB_PER_GB
+from knowledge.estate.capacity.restore_schedule import RESTORE_TIME
+from knowledge.guidance import figure
+
+OFFSITE_PROPOSAL = "new-off-site-backup-follows-the-targets"
+
+
+def disaster_recovery_deadlines(blueprint: Blueprint) -> dict[str, float]:
+    """Return the seconds within which each workload must be back after a disaster.
+
+    The limit is the workload's own RTO or that of a workload that depends on it, whichever is
+    shorter.
+    """
+    result = dict.fromkeys(blueprint.workloads, inf)
+    for name, workload in reversed(list(blueprint.workloads.items())):
+        for need in workload.requirements:
+            if need.event is Event.SITE and need.rto is not None:
+                result[name] = min(result[name], need.rto)
+        for dependency in blueprint.dependencies[name]:
+            for provider in dependency.providers:
+                result[provider] = min(result[provider], result[name])
+    return result
+
+
+def tightest_disaster_rpo(blueprint: Blueprint, names: Iterable[str]) -> int | None:
+    """Return the least seconds of some workloads' data that they or their dependants may lose."""
+    concerned = {name for name in names if blueprint.workloads[name].stateful}
+    limits = []
+    for name, workload in blueprint.workloads.items() if concerned else ():
+        holders = (need.providers for need in blueprint.dependencies[name] if need.holds_data)
+        if name in concerned or not all(map(concerned.isdisjoint, holders)):
+            concerned.add(name)
+            limits += [need.rpo for need in workload.requirements if need.event is Event.SITE]
+    return min((limit for limit in limits if limit is not None), default=None)
+
+
+def workloads_restored_from_offsite(blueprint: Blueprint, site: str) -> tuple[str, ...]:
+    """Return the workloads of a site whose method against its loss is the off-site backup."""
+    workloads = (blueprint.workloads[name] for name in blueprint.workloads_by_site.get(site, ()))
+    return tuple(sorted(own.name for own in workloads if own.offsite and own.offsite.is_backup))
+
+
+def disk_sizes_to_restore(workload: Workload) -> list[int | None]:
+    """Return the GB of each VM that is restored; None where no size is specified."""
+    return [vm.size.disk for vm in workload.machines_in_roles(*Role) if not vm.is_replica]
+
+
+def megabytes_restored_by_deadline(
+    blueprint: Blueprint, site: str, due: Mapping[str, float]
+) -> dict[float, float]:
+    """Return the MB, without growth, that have to be restored by each deadline of a site."""
+    queue = sorted(workloads_restored_from_offsite(blueprint, site), key=due.__getitem__)
+    totals = accumulate(
+        sum(filter(None, disk_sizes_to_restore(blueprint.workloads[name]))) * MB_PER_GB
+        for name in queue
+    )
+    return {due[name]: total for name, total in zip(queue, totals, strict=True)}
+
+
+def offsite_restore_throughput_needed(blueprint: Blueprint, site: str, lead_s: int) -> int | None:
+    """Return the MB/s at which every restore from a site's off-site backup meets its deadline.
+
+    Return None if no throughput is enough, or if no deadline requires any.
+    """
+    fixed = lead_s + figure(RESTORE_TIME, "longest_s")
+    growth = 1 + blueprint.max_growth_percent_at(site) / 100
+    sizes = megabytes_restored_by_deadline(blueprint, site, disaster_recovery_deadlines(blueprint))
+    rates = (size * growth / (due - fixed) if due > fixed else inf for due, size in sizes.items())
+    rate = max(rates, default=0)
+    return ceil(rate) if 0 < rate < inf else None
+
+
+def seconds_allowed_for_replacement_hosts(rto: float) -> int | None:
+    """Return half of an RTO; None without an RTO, or if no supplier can be assumed that fast."""
+    hours = 0 if rto == inf else int(rto) // HOUR_S // 2
+    return hours * HOUR_S if hours >= figure(OFFSITE_PROPOSAL, "least_lead_hours") else None

@@ -1,0 +1,184 @@
+"""The off-site backup that is ordered is the one that is judged. Model-labelled."""
+
+import random
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from facts.design_file import parse
+from facts.sections.own_words import id_from_topic_and_facts
+from hyperv_ha_advisor import assess, choose, report
+from knowledge.estate.capacity.replication import next_sold_mbps
+from knowledge.search.comparison.signing import results_as_signature
+from tests.support.choosing import about, listed, ordered, released, taken
+from tests.support.design_files import is_plainly_met
+
+HOUR, DAY, TEN_TB = 3600, 86400, 9313
+RESTORED = {"wishes": {"second_copy": "backup-restore"}}
+
+
+def estate(*, site=None, link=None, more=(), **archive):
+    sites = [{"name": "Main", "host_release": 2025, **(site or {})}]
+    whole = {"schema": 1, "as_of": "2027-01-01", "sites": sites}
+    if link is not None:
+        sites.append({"name": "Far", "host_release": 2025})
+        whole["links"] = [{"between": ["Main", "Far"], **link}]
+    vm = {"site": "Main", "product": "other", "guest_system": "linux", "processors": 2, "memory": 8}
+    whole["workloads"] = [vm | {"name": "Archive", "disk_gb": TEN_TB} | archive]
+    whole["workloads"] += [vm | own for own in more]
+    return parse(yaml.safe_dump(whole)).design
+
+
+def copy_of(result):
+    return result.assessment.blueprint.sites["Main"].backup.offsite
+
+
+def row_of(result, measure, event="site-loss"):
+    return next(
+        own for own in result.assessment.rows if (own.event, own.measure) == (event, measure)
+    )
+
+
+def test_a_new_site_gets_a_copy_and_the_table_shows_its_restore():
+    result = assess(estate())
+    assert is_plainly_met(result)
+    assert ordered(estate(), "backup-capacity", "Main") == 10
+    assert "| restore from the off-site backup | not required | 2 d |" in report(result, "en")
+
+
+@pytest.mark.parametrize("site", [{"standing": "yes"}, {"offsite": {"backup": "no"}}])
+def test_an_existing_site_or_a_refusal_gets_none(site):
+    assert copy_of(assess(estate(site=site))) is None
+
+
+@pytest.mark.parametrize(("choice", "state"), [("use-existing", "owned"), ("keep-local", None)])
+def test_the_other_options_order_nothing_and_have_a_way_back(choice, state):
+    design = taken(estate(), "site-loss", choice)
+    assert getattr(copy_of(assess(design)), "state", None) == state
+    assert ordered(design, "backup-capacity", "Main") == 0
+    assert ordered(taken(design, "site-loss", "copy-backup"), "backup-capacity", "Main") == 10
+
+
+@pytest.mark.parametrize(("mbps", "place"), [(20, ""), (50, "Far")])
+def test_a_copy_that_nothing_requires_raises_no_link(mbps, place):
+    # 5 % of 10 TB a day are 46 Mbps; halved, and with a margin of 25 %, 29.
+    design = estate(link={"replica_mbps": mbps})
+    assert copy_of(assess(design)).place.site == place
+    assert is_plainly_met(assess(design))
+    assert ordered(design, "line", "Main") == 0
+
+
+@pytest.mark.parametrize(("days", "status"), [(5, "not-met"), (12, "met")])
+def test_the_link_caps_a_specified_restore_speed(days, status):
+    offsite = {"new_store": "second-site", "restore_mb_s": 500, "lead_hours": 1}
+    design = estate(
+        site={"offsite": offsite},
+        link={"replica_mbps": 100},
+        disaster={"outage": f"{days} d"},
+        **RESTORED,
+    )
+    row = row_of(assess(design), "rto")
+    assert 9 * DAY < row.achieved[1] < 10 * DAY
+    assert row.status == status
+
+
+def test_a_new_link_is_ordered_for_the_restore():
+    design = estate(link={}, disaster={"outage": "6 d"}, **RESTORED)
+    # Three days for the hosts leave 71 hours for 10 TB, which takes 313 Mbps.
+    assert ordered(design, "line", "Main") == 500
+    assert row_of(assess(design), "rto").status == "met"
+
+
+def test_at_a_third_place_the_condition_names_the_wait_and_the_bandwidth():
+    (decision,) = listed(estate(disaster={"outage": "6 d"}), "restore-hosts")
+    effect = decision["choices"][0]["effect"]
+    assert "within 72 h" in effect
+    assert "400 Mbps" in effect  # 40 MB/s and the margin
+
+
+def test_hosts_within_hours_are_never_assumed():
+    assert assess(estate(disaster={"outage": "8 h"})).assessment.status == "not-met"
+
+
+@pytest.mark.parametrize(("hours", "status"), [(24, "not-met"), (12, "met")])
+@pytest.mark.parametrize("offsite", [{}, {"backup_hours": 24}])
+def test_the_data_loss_includes_the_transfer(hours, status, offsite):
+    site = {"backup": {"hours": hours}, "offsite": offsite}
+    row = row_of(assess(estate(site=site, disaster={"outage": "6 d", "loss": "1 d"})), "rpo")
+    assert (row.achieved[1], row.status) == (2 * hours * HOUR, status)
+
+
+def test_an_existing_backup_gets_no_figures_and_is_not_ordered():
+    site = {"standing": "yes", "offsite": {"backup": "yes"}}
+    design = estate(site=site, disaster={"outage": "6 d", "loss": "2 d"})
+    assert {row_of(assess(design), own).status for own in ("rto", "rpo")} == {"unknown"}
+    assert ordered(design, "backup-capacity", "Main") == 0
+
+
+def test_recovery_points_need_room_for_the_retention():
+    targets = {"disaster": {"outage": "6 d"}, "restore": {"back_to": "90 d"}}
+    assert ordered(estate(**targets), "backup-capacity", "Main") == 10
+    design = estate(second_copy={"back_to": "longer"}, **targets)
+    assert (
+        ordered(design, "backup-capacity", "Main") == ordered(design, "backup-store", "Main") > 10
+    )
+
+
+@pytest.mark.parametrize(("needed", "sold"), [(1, 10), (100, 100), (105, 200), (10001, 20000)])
+def test_links_are_sold_in_steps(needed, sold):
+    assert next_sold_mbps(needed) == sold
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", range(6))
+def test_a_link_has_one_figure_and_specifying_the_proposal_changes_nothing(seed):
+    rng = random.Random(seed)
+    targets = {"outage": f"{rng.randint(2, 9)} d", "loss": f"{rng.randint(8, 60)} h"}
+    shop = {"name": "Shop", "disk_gb": rng.randint(100, 3000), "second_copy": {"site": "Far"}}
+    shop["disaster"] = {"outage": "4 h", "loss": "1 h"}
+    answers = {"disk_gb": rng.randint(200, TEN_TB), "disaster": targets, "more": [shop], **RESTORED}
+    result = assess(design := estate(link={}, **answers))
+    row, copy = row_of(result, "bandwidth", "normal-operation"), copy_of(result)
+    mbps = ordered(design, "line", "Main")
+    assert copy.send_mbps < row.required <= row.achieved[0] == mbps == next_sold_mbps(row.required)
+    figures = {
+        "new_store": "second-site",
+        "backup_hours": copy.age_s // HOUR,
+        "lead_hours": copy.lead_s // HOUR,
+        "restore_mb_s": copy.restore_mb_s,
+    }
+    for key, value in figures.items():
+        same = assess(
+            estate(site={"offsite": {key: value}}, link={"replica_mbps": mbps}, **answers)
+        )
+        assert same.assessment.status == result.assessment.status == "met"
+        assert replace(copy_of(same), proposed=copy.proposed) == copy
+
+
+def test_an_unsigned_choice_of_1_7_holds_against_the_new_default():
+    kept = released("two-layers.kept")
+    assert ordered(released("two-layers"), "backup-capacity", "Head office") > 0
+    assert ordered(kept, "backup-capacity", "Head office") == 0
+    assert about(kept, "site-loss").is_made
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("choice", ["keep-local", "copy-backup"])
+def test_the_one_id_of_1_7_answers_a_new_and_an_existing_site(choice):
+    till = {"name": "Till", "site": "Far", "disk_gb": 100}
+    design = estate(site={"standing": "yes"}, link={"connected": "no"}, more=[till])
+    assert len(listed(design, "site-loss")) == 2
+    chosen = choose(design, id_from_topic_and_facts("site-loss", ["Archive", "Till"]), choice)
+    assert [own["choice"] for own in listed(chosen, "site-loss")] == [choice]
+    copied = {ordered(chosen, "backup-capacity", site) > 0 for site in ("Main", "Far")}
+    assert copied == {choice == "copy-backup"}
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stem", ["raised-link", "new-link", "restored-existing"])
+def test_links_and_storage_that_were_signed_in_1_7_stay_ordered(stem):
+    design = released(f"{stem}.signed")
+    result = assess(design)
+    assert dict(results_as_signature(result.advice).ordered) == dict(design.signed[-1].ordered)
+    assert result.assessment.status == "met"
