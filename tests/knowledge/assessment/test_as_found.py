@@ -113,7 +113,8 @@ def test_a_doubt_follows_its_figure_into_the_report(language):
 
 def test_no_hosts_are_ordered_from_a_list_without_memory():
     result = judged((FILES / "no-memory.csv").read_text(encoding="utf-8"))
-    assert (result.status, result.assessment.order_items) == ("unknown", ())
+    assert result.status == "unknown"
+    assert [item.kind for item in result.assessment.order_items] == ["backup-capacity"]
     unsized = sized_design({"A": {"host_memory": None}, "APP": {"memory": None}})
     assert assess(unsized, AS_OF).status == "met"
 

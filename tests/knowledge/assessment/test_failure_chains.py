@@ -71,7 +71,7 @@ def test_cycles_and_unknown_providers_are_named(provider, named):
 def test_two_clusters_of_a_site_lose_hosts_apart_and_the_site_together(hosts, status):
     local = {"survive": {"site": "no"}}
     parts = {
-        "B": {"host_count": hosts},
+        "B": {"host_count": hosts, "offsite": {"backup": "no"}},
         "DB": {**local, "site": "B"},
         "APP": {**local, "depends_on": "DB"},
         "FILES": {"survive": {"site": "yes"}, "second_copy": {"site": "B"}},

@@ -184,7 +184,8 @@ def test_prices_choose_the_edition_and_a_gap_leaves_no_total():
     assert total(result.order_items, {}) is None
     assert total(result.order_items, prices) is None
     assert (
-        total(result.order_items, prices | {"switch": 0, "storage-system": 5}) == 2000 + 32 * 20 + 5
+        total(result.order_items, prices | {"switch": 0, "storage-system": 5, "backup-capacity": 0})
+        == 2000 + 32 * 20 + 5
     )
 
 

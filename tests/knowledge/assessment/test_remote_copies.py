@@ -197,9 +197,14 @@ def test_a_stateless_replica_keeps_no_data():
 
 
 @pytest.mark.parametrize(
-    ("hq", "lost"), [("", (3600, inf)), ("offsite: {backup_hours: 24}", (86400, 86400))]
+    ("hq", "lost"),
+    [
+        ("", (7200, 7200)),
+        ("offsite: {new_store: none}", (3600, inf)),
+        ("offsite: {backup_hours: 24}", (86400, 86400)),
+    ],
 )
-def test_a_backup_of_unstated_age_has_no_upper_bound(hq, lost):
+def test_an_existing_backup_of_unstated_age_has_no_upper_bound(hq, lost):
     result = judged("product: other, disaster: {outage: 4 h, loss: 15 min}", hq=hq)
     row = method_table(result.advice, "W", "New").method_row(Event.SITE, "backup-restore")
     assert (row.verdict, row.loss.achieved) == ("insufficient", lost)

@@ -185,16 +185,17 @@ def test_data_outside_the_disks_ends_the_assumption_on_iscsi(used, is_assumed):
 
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(("mbps", "is_short"), [(1, True), (200, False)])
-def test_a_line_that_only_carries_backups_has_to_be_fast_enough(mbps, is_short):
+def test_backups_avoid_a_link_that_is_too_slow(mbps, is_short):
     changes = {
         "replica_mbps: 200": f"replica_mbps: {mbps}",
         "second_copy: {interval: 24 h}, disaster:": "survive: {site: no}, restore:",
         "outage: 4 h, loss: 1 h": "outage: 1 d, loss: 1 d",
     }
     result = judged(JOB, changes)  # 5 % of 500 GB a day take about 2 Mbps
-    assert is_plainly_met(result) != is_short
-    assert ("from 1 to 2 Mbps" in page_one(result)) == is_short
-    assert ("line" in {item.kind for item in result.assessment.order_items}) == is_short
+    assert is_plainly_met(result)
+    (copy,) = (part for part in result.assessment.blueprint.infrastructure if part.kind == "backup")
+    assert (copy.place.area == "third-place") == is_short
+    assert "line" not in {item.kind for item in result.assessment.order_items}
 
 
 @pytest.mark.sweep

@@ -151,8 +151,11 @@ def test_an_unknown_backup_method_is_asked_for():
         (2, None, "unknown"),
     ],
 )
-def test_an_off_site_copy_is_no_newer_than_its_backup(hours, age, status):
-    site = {"backup": {"hours": hours}, "offsite": {**OFF_SITE, "backup_hours": age}}
+def test_an_existing_off_site_copy_is_no_newer_than_its_backup(hours, age, status):
+    site = {
+        "backup": {"hours": hours},
+        "offsite": {**OFF_SITE, "backup_hours": age, "new_store": "none"},
+    }
     advice = advised({"A": site, "APP": {"survive": {"site": "yes"}, "disaster": {"loss": "2 h"}}})
     (row,) = rows_of(advice, "APP", "site-loss", "rpo")
     assert row.status == status

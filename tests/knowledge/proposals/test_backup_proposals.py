@@ -63,7 +63,10 @@ def test_without_the_copy_page_one_says_what_is_lost():
     assert "| Files | stays down | not required | all |" in report(result, "en")
     assert "| すべて |" in report(result, "ja")
     # 5 % of 2.53 TB a day are 11.7 Mbps: halved by compression, plus 25 %
-    assert ordered(judged(TWO_SITES), "line")["Main"] - ordered(result, "line")["Main"] == 8
+    assert (
+        judged(TWO_SITES).assessment.lines[0].line_needed - result.assessment.lines[0].line_needed
+        == 8
+    )
 
 
 @pytest.mark.sweep
@@ -71,7 +74,7 @@ def test_without_the_copy_page_one_says_what_is_lost():
     "changes",
     [
         {"link": {"connected": "no"}},
-        {"Main": {"existing": {"backup": "yes"}}},
+        {"Main": {"offsite": {"new_store": "none"}}},
         {"Main": {"standing": "yes", "host_count": 2}},
         {"Main": {"machine_backup": "none", "offsite": {"backup": "yes"}}},
         {"Main": {"offsite": {"backup": "no", "new_store": "second-site"}}},
@@ -84,13 +87,14 @@ def test_no_copy_is_ordered_against_the_answers(changes):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("mbps", "order"), [(15, {"Main": 19}), (19, {})])
-def test_a_stated_line_has_to_carry_the_copy_too(mbps, order):
-    result = judged(TWO_SITES, {"link": {"replica_mbps": mbps}})
-    assert ordered(result, "line") == order  # 11 Mbps of replication and 8 of backups
-    assert is_plainly_met(result) == (not order)
+@pytest.mark.parametrize(("mbps", "is_short"), [(15, True), (19, False)])
+def test_a_stated_line_has_to_carry_a_stated_copy_too(mbps, is_short):
+    copied = {"offsite": {"new_store": "second-site"}}
+    result = judged(TWO_SITES, {"link": {"replica_mbps": mbps}, "Main": copied})
+    # 11 Mbps of replication and 8 of backups
+    assert (result.status, ordered(result, "line")) == ("at-risk" if is_short else "met", {})
     notes = {note.key for note in hardware_notes(result.assessment, "Main")}
-    assert ("line-short" if order else "line-suffices") in notes
+    assert ("line-short" if is_short else "line-suffices") in notes
 
 
 def test_the_copy_does_not_hold_what_is_not_backed_up():
@@ -102,7 +106,8 @@ def test_the_copy_does_not_hold_what_is_not_backed_up():
 @pytest.mark.parametrize(
     ("offsite", "order", "gone"),
     [
-        ({}, {}, {"Main": {"AD", "Apps"}}),
+        ({}, {"Main": 1}, {}),
+        ({"backup": "no"}, {}, {"Main": {"AD", "Apps"}}),
         ({"backup": "yes"}, {"Main": 1}, {}),
         ({"backup": "yes", "new_store": "none"}, {}, {}),
         ({"backup": "unknown"}, {}, {}),
@@ -114,7 +119,9 @@ def test_one_answer_gets_a_single_site_its_copy(offsite, order, gone):
 
 
 def test_servers_without_data_lose_none():
-    assert lost(judged(ONE_SITE, {"Apps": {"stateful": "no"}})) == {"Main": {"AD"}}
+    assert lost(
+        judged(ONE_SITE, {"Apps": {"stateful": "no"}, "Main": {"offsite": {"backup": "no"}}})
+    ) == {"Main": {"AD"}}
 
 
 @pytest.mark.sweep
@@ -139,7 +146,7 @@ def test_a_controllers_own_retention_is_judged():
 
 def test_an_open_line_to_azure_is_ordered():
     result = judged("azure-line")
-    assert ordered(result, "line") == {"本社": 26}
+    assert ordered(result, "line") == {"本社": 30}  # 26 Mbps, rounded up
     assert is_plainly_met(result)
 
 

@@ -181,4 +181,4 @@ def test_links_and_storage_that_were_signed_in_1_7_stay_ordered(stem):
     design = released(f"{stem}.signed")
     result = assess(design)
     assert dict(results_as_signature(result.advice).ordered) == dict(design.signed[-1].ordered)
-    assert result.assessment.status == "met"
+    assert result.assessment.status == dict(design.signed[-1].assessed)["overall"]

@@ -127,7 +127,8 @@ def _would_lose_production_data(advice: Advice, site: str) -> bool:
 def _workloads_left_to_a_restore(advice: Advice, site: Entity) -> list[str]:
     """Return the workloads that must survive their site, by a preferred or needed restore."""
     blueprint = blueprint_of(advice)
-    has_two_buildings = resolved_answers_of(advice).sites[site.name][TWO_PLACES].value != "no"
+    has_two_buildings = site_answers(site).get(TWO_PLACES) in ("yes", UNKNOWN)
+    has_two_buildings |= any(cluster.stretched for cluster in blueprint.clusters_at(site.name))
     return [
         name
         for name in sorted(blueprint.workloads_by_site[site.name])
@@ -140,6 +141,8 @@ def _workloads_left_to_a_restore(advice: Advice, site: Entity) -> list[str]:
 def _can_wait_for_restore(advice: Advice, site: Entity, names: list[str]) -> bool:
     """Tell whether workloads prefer a restore, or ask for nothing else and have the time for it."""
     blueprint, answers = blueprint_of(advice), resolved_answers_of(advice)
+    if any(Event.SITE in blueprint.workloads[name].measured for name in names):
+        return False  # the test cannot have used a backup that is only proposed
     preferred = {kind for name in names for kind in preferred_copy_kinds(blueprint.entities[name])}
     if preferred:
         return BACKUP_RESTORE in preferred
