@@ -13,7 +13,7 @@ from facts.adoption import effective_adopted_answers_by_entity
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.briefing.change_preview import Preview, preview_change
-from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
+from knowledge.search.proposals.variants import advice_on_stated_sites, recommended, stated_design
 from knowledge.text.briefing.change_preview import (
     conditions_of_changed_designs_text,
     lost_protection_texts,
@@ -119,7 +119,7 @@ def _build_and_store_preview(pending: _PendingOffer) -> Preview:
     offered = advice_on_stated_sites(result).design if isinstance(result, Advice) else result
     pending.design = tiers.reconcile_tiers_after_edit(state.design(), replace(offered, proposed={}))
     complete = with_missing_required_answers_filled(pending.design)
-    if replace(advice_on_stated_sites(known).design, proposed={}) != complete:
+    if stated_design(known) != complete:
         known = recommended(complete, before.as_of, known)
     pending.preview = preview_change(before, known)
     return pending.preview

@@ -15,7 +15,7 @@ from knowledge.advice import Advice
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.resolved_answers import Answers, resolve_all_answers, resolved_answers_of
 from knowledge.search.comparison.names import Names
-from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
+from knowledge.search.proposals.variants import advice_on_stated_sites, recommended, stated_design
 from screens.session.design_edits import (
     blank_design,
     is_blank_design,
@@ -237,7 +237,7 @@ def current_advice() -> Advice:
     # A variant may divide a site, so its design need not be the one that was asked about.
     advised, origin = st.session_state.get(_ORIGIN, (None, None))
     if kept is not None and kept is not advised:
-        origin = replace(advice_on_stated_sites(kept).design, proposed={})
+        origin = stated_design(kept)
     if kept is None or (origin, kept.as_of) != (complete, as_of):
         kept = recommended(complete, as_of, kept)
         st.session_state[_ADVICE] = kept

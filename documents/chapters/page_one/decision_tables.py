@@ -14,6 +14,7 @@ from documents.chapters.decisions import (
 from documents.chapters.page_one.titles import heading_or_bold_title, titled_table
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
+from knowledge.briefing.answers.agreement import follows_advice
 from knowledge.briefing.answers.page_one_risks import (
     ENDING_SUPPORT,
     NO_SPARE_HOST,
@@ -21,11 +22,16 @@ from knowledge.briefing.answers.page_one_risks import (
     sites_that_stop_others,
 )
 from knowledge.briefing.answers.replies import unmatched_replies
-from knowledge.briefing.approval.signed_decisions import SignedDecision
+from knowledge.briefing.approval.signed_decisions import (
+    DecisionState,
+    SignedDecision,
+    state_of_decision,
+)
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Trade
 from knowledge.briefing.emphasis.preparations import ending_guest_support
 from knowledge.briefing.failures.remaining_risks import RemainingRisk
+from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.risks import Risk
 from knowledge.text.briefing.preparations import preparation_text
 from knowledge.text.briefing.replies import reply_answer_label, reply_subject
@@ -96,15 +102,16 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
     is_recorded = as_signed is not None and bool(context.advice.design.signed[-1].decided)
     still_open = "approval.raised-since" if is_recorded else "front_page.decisions"
     is_followed = all(
-        text.agreement.is_in_order if text.numbered.is_made else text.choices[0].choice.is_current
-        for text in texts
+        follows_advice(text.numbered, [own.choice for own in text.choices]) for text in texts
     )
-
-    for title in (_MADE, _LEFT_OPEN, still_open):
-        listed = [text for text in texts if _table_title(text, signed, still_open) == title]
-        if rows := [*_table_rows(context, title, listed, signed, marks_design=not is_followed)]:
+    by_state = group_by_key(
+        (state_of_decision(text.numbered, signed.get(text.numbered.id)), text) for text in texts
+    )
+    for state, title in zip(DecisionState, (_MADE, _LEFT_OPEN, still_open), strict=True):
+        listed = by_state.get(state, [])
+        if rows := [*_table_rows(context, state, listed, signed, marks_design=not is_followed)]:
             yield from _table(context, title, rows)
-    has_open = any(_table_title(text, signed, still_open) != _MADE for text in texts)
+    has_open = bool(by_state.keys() - {DecisionState.MADE})
     if has_open and is_followed:
         yield context.text("deciding.followed")
     is_older_signature = as_signed is not None and not is_recorded
@@ -112,15 +119,9 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
         yield context.text("approval.not-recorded")
 
 
-def _table_title(text: DecisionText, signed: Mapping[str, SignedDecision], still_open: str) -> str:
-    if own := signed.get(text.numbered.id):
-        return _MADE if own.is_made else _LEFT_OPEN
-    return _MADE if text.numbered.is_made else still_open
-
-
 def _table_rows(
     context: Context,
-    title: str,
+    state: DecisionState,
     texts: Sequence[DecisionText],
     signed: Mapping[str, SignedDecision],
     *,
@@ -128,13 +129,13 @@ def _table_rows(
 ) -> Iterator[_Row]:
     """Yield the rows of today's decisions, and then of those that only the signature has."""
     for text in texts:
-        if title == _MADE:
+        if state is DecisionState.MADE:
             cells = _made_decision_cells(context, text, signed.get(text.numbered.id))
         else:
             cells = _open_decision_cells(context, text, marks_design=marks_design)
         yield _Row(text.numbered.number, cells, text.numbered.reply.remark)
     for own in signed.values():
-        if own.today is None and title == (_MADE if own.is_made else _LEFT_OPEN):
+        if own.today is None and state is state_of_decision(None, own):
             yield _row_no_longer_raised(context, own)
 
 

@@ -39,3 +39,10 @@ def agreement_of(choice: Choice, *, was_advised: bool) -> Agreement:
     if choice.is_acceptable:
         return Agreement.ACCEPTABLE
     return Agreement.REVISED if was_advised else Agreement.NOT_FOLLOWED
+
+
+def follows_advice(numbered: NumberedDecision, choices: Sequence[Choice]) -> bool:
+    """Tell whether the design has the first of the choices, or a decided one that we accept."""
+    return (
+        agreement_on(numbered, choices).is_in_order if numbered.is_made else choices[0].is_current
+    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
+from enum import StrEnum
 
 from facts.sections.own_words import ACCEPTED, Reply, topic_of_id
 from facts.sections.signatures import Signature, key_from_words, words_of_key
@@ -48,6 +49,23 @@ class SignedDecision:
         if chosen is None:
             return Agreement.NOT_FOLLOWED
         return agreement_of(chosen, was_advised=self.reply.answer == ACCEPTED)
+
+
+class DecisionState(StrEnum):
+    """Under which heading a document lists a decision."""
+
+    MADE = "made"
+    LEFT_OPEN_AT_APPROVAL = "left-open"
+    OPEN = "open"
+
+
+def state_of_decision(
+    numbered: NumberedDecision | None, signed: SignedDecision | None
+) -> DecisionState:
+    """Return the state of a decision as it was signed, or else as it is today."""
+    if signed:
+        return DecisionState.MADE if signed.is_made else DecisionState.LEFT_OPEN_AT_APPROVAL
+    return DecisionState.MADE if numbered and numbered.is_made else DecisionState.OPEN
 
 
 def decisions_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:

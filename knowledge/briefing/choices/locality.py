@@ -29,15 +29,10 @@ from knowledge.search.proposals.decided.holding import (
 )
 from knowledge.search.proposals.open_points import STORAGE
 from knowledge.search.proposals.ranking import count_shortfalls
-from knowledge.search.proposals.variants import advice_on_stated_sites, recommended
+from knowledge.search.proposals.variants import recommended, stated_design
 
 PENDING = "pending"
 """The id under which a trial holds its proposals, until its choice is taken and recorded."""
-
-
-def stated_design(advice: Advice) -> Design:
-    """Return the design of an advice as it is stored."""
-    return replace(advice_on_stated_sites(advice).design, proposed={})
 
 
 def holding(design: Design, more: Decided) -> Design:

@@ -58,6 +58,7 @@ __all__ = [
     "proposal_of",
     "propose",
     "recommended",
+    "stated_design",
     "taken",
     "variant_of",
     "variants",
@@ -276,9 +277,14 @@ def advice_on_stated_sites(advice: Advice) -> Advice:
     return apart or advice
 
 
+def stated_design(advice: Advice) -> Design:
+    """Return the design of an advice as it is stored."""
+    return replace(advice_on_stated_sites(advice).design, proposed={})
+
+
 def proposal_of(advice: Advice) -> Proposal:
     """Return the proposal for the design of an advice, as ``propose`` gives it."""
-    design = replace(advice_on_stated_sites(advice).design, proposed={})
+    design = stated_design(advice)
     if (kept := advice.worked_out(_PROPOSAL)) is None:
         if (rest := advice.worked_out(_RANKING)) is None:
             return advice.once("proposed anew", lambda: propose(design, advice.as_of, advice))

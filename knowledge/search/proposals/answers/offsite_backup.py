@@ -97,6 +97,8 @@ def has_new_store_and_second_site(advice: Advice, site: str) -> bool:
 
 def _was_declined_before_1_8(design: Design) -> bool:
     """Tell whether an older record keeps the backups local. It does not name its sites."""
+    if design.signed and not design.signed[-1].assessed:
+        return True  # the oldest signatures hold no architecture that would say so
     return any(
         reply.choice == KEEP_LOCAL if reply.choice else reply.answer == ACCEPTED
         for key, reply in design.own_words.replies.items()
@@ -109,6 +111,7 @@ def _is_replicated_elsewhere(blueprint: Blueprint, workload: Workload) -> bool:
         return True
     holders = blueprint.directories[workload.site] if workload.product == CONTROLLER else ()
     clusters = {vm.cluster for name in holders for vm in blueprint.workloads[name].machines}
+    clusters.update(vm.cluster for vm in blueprint.added_controllers if holders)
     clusters.update([workload.copy.target] if workload.copy else ())
     return any(blueprint.clusters[name].site != workload.site for name in clusters)
 
