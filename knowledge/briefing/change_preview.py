@@ -11,7 +11,11 @@ from facts.sections.prices import Kind
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import standing_of_row
-from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
+from knowledge.briefing.failures.remaining_risks import (
+    RemainingRisk,
+    places_still_stopped,
+    remaining_risks,
+)
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -45,6 +49,8 @@ class Value(Generic[_T]):
     value: _T | None
     is_changed: bool = False
     is_worse: bool = False
+    still_stopped: tuple[str, ...] = ()
+    """The places that no longer have a risk, although its failure still stops VMs there."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -398,10 +404,23 @@ def _risk_differences(
         risks = [column.get(key) for column in columns]
         concerned = [frozenset(risk.affected_names if risk else ()) for risk in risks]
         values = tuple(
-            Value(risk, names != concerned[0], not names <= concerned[0])
-            for risk, names in zip(risks, concerned, strict=True)
+            Value(
+                risk,
+                is_changed=names != concerned[0],
+                is_worse=not names <= concerned[0],
+                still_stopped=_stopped_elsewhere(advice, risks[0], names),
+            )
+            for advice, risk, names in zip(results, risks, concerned, strict=True)
         )
         by_kind.setdefault(next(filter(None, risks)).kind, []).append(values)
     for lines in by_kind.values():
         if any(map(_has_changed_value, lines)):
             yield from (PreviewDifference(None, (), values) for values in lines)
+
+
+def _stopped_elsewhere(
+    advice: Advice, earlier: RemainingRisk | None, concerned: frozenset[str]
+) -> tuple[str, ...]:
+    if earlier is None or concerned.issuperset(earlier.affected_names):
+        return ()
+    return tuple(name for name in places_still_stopped(advice, earlier) if name not in concerned)

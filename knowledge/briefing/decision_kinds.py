@@ -60,6 +60,8 @@ class Remedy:
     cure: Cure | None
     cured_along: bool = False
     is_postponed: bool = False
+    is_usual: bool = False
+    """Whether it takes the usual cure of its rows, even where we advise another."""
 
     @property
     def plain_changes(self) -> tuple[Change, ...]:

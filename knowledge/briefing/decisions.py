@@ -16,7 +16,7 @@ from knowledge.briefing.choices.trades import trades_of
 from knowledge.briefing.choices.ways_out import is_settled_in
 from knowledge.briefing.decision_kinds import Decision
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
+from knowledge.briefing.miss_decisions import listed_refusals_and_misses
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.answered_conditions import (
@@ -82,7 +82,7 @@ def decisions_besides_misses(advice: Advice) -> tuple[Decision, ...]:
 
 
 def _collect_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
-    misses = list(_one_for_each_cause(advice, decisions_on_refusals_and_misses(advice)))
+    misses = list(_one_for_each_cause(advice, listed_refusals_and_misses(advice)))
     others = (
         decision
         for decision in decisions_besides_misses(advice)

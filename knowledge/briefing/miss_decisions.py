@@ -6,6 +6,7 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
 from itertools import chain
 from math import ceil, inf
 
+from facts.sections.own_words import topic_of_id
 from knowledge.advice import Advice
 from knowledge.briefing.choices.budget import search_budget
 from knowledge.briefing.choices.refused_subjects import (
@@ -16,6 +17,7 @@ from knowledge.briefing.choices.refused_subjects import (
 from knowledge.briefing.decision_kinds import Missed, Refused, Remedy
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.misses import (
+    gravity_by_missed_row,
     is_explained_only_by_reason,
     missed_rows_grouped_by_cure,
     unmet_rows_without_redundant_ones,
@@ -26,6 +28,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import TIMES, Row, Status
 from knowledge.estate.assessment.risks import risk_kinds_restated_by_rows, risks_of
 from knowledge.estate.blueprint.model import Event
+from knowledge.search.changes import places_in_design
 from knowledge.search.comparison.names import Who
 from knowledge.search.cures import refusal_postpones_cure_in_large_design, usual_cure_for_row
 from knowledge.search.shared_causes import extend_cure_to_same_cause
@@ -35,11 +38,26 @@ _CLOSEST = "best-reachable"
 """The finding that says what is built in place of something refused."""
 
 
-def decisions_on_refusals_and_misses(advice: Advice) -> list[Refused | Missed]:
+def listed_refusals_and_misses(advice: Advice) -> list[Refused | Missed]:
+    """Return the decisions as they are grouped whatever the names, or as they were answered."""
+    listed = decisions_on_refusals_and_misses(advice, by_name=False)
+    unmatched = {
+        key
+        for key, reply in advice.design.own_words.replies.items()
+        if topic_of_id(key) in ("refused", "missed") and not reply.has_changed_design
+    }.difference(own.id for own in listed)
+    earlier = decisions_on_refusals_and_misses(advice) if unmatched else []
+    return earlier if any(own.id in unmatched for own in earlier) else listed
+
+
+def decisions_on_refusals_and_misses(
+    advice: Advice, *, by_name: bool = True
+) -> list[Refused | Missed]:
     """Return the decisions on refusals, followed by the decisions on misses.
 
     The misses keep the briefing's order, but those cured by a concession or postponed come last.
-    A miss that an earlier cure removes belongs to the decision on that cure.
+    A miss that an earlier cure removes belongs to the decision on that cure. Equally grave
+    misses take their turn ``by_name``, which gives the ids of release 1.7, or else by their cures.
     """
     barred, sites = (
         refused_options_by_subject(advice),
@@ -62,7 +80,7 @@ def decisions_on_refusals_and_misses(advice: Advice) -> list[Refused | Missed]:
         ).values()
     ]
     others: dict[Hashable, list[Remedy]] = {}
-    for covered in _group_remedies_by_cure(advice, remedies, barred):
+    for covered in _group_remedies_by_cure(advice, remedies, barred, by_name=by_name):
         first = covered[0]
         if refusal := _refusal_causing_miss(first.rows[0], barred):
             of_refusals.setdefault(refusal, []).extend(covered)
@@ -83,7 +101,7 @@ def decisions_on_refusals_and_misses(advice: Advice) -> list[Refused | Missed]:
 
 
 def _group_remedies_by_cure(
-    advice: Advice, remedies: Sequence[Remedy], barred: Mapping[Who, Barred]
+    advice: Advice, remedies: Sequence[Remedy], barred: Mapping[Who, Barred], *, by_name: bool
 ) -> list[list[Remedy]]:
     """Return the remedies in groups that one cure settles.
 
@@ -95,7 +113,7 @@ def _group_remedies_by_cure(
     }
     places = {row: place for place, remedy in enumerate(remedies) for row in remedy.rows}
     waiting = sorted(
-        remedies,
+        remedies if by_name else _largest_cure_first(advice, remedies),
         key=lambda entry: (not entry.cure, _is_concession(entry), entry.rows[0] not in refused),
     )
     result: list[list[Remedy]] = []
@@ -112,6 +130,22 @@ def _group_remedies_by_cure(
         covered, waiting = _split_into_cured_and_remaining(advice, remedy, waiting, refused)
         result[-1] += [remedy, *covered]
     return sorted(result, key=lambda entry: (_is_concession(entry[0]), places[entry[0].rows[0]]))
+
+
+def _largest_cure_first(advice: Advice, remedies: Sequence[Remedy]) -> list[Remedy]:
+    """Order equally grave misses by their cures, since a larger one may make another needless."""
+    gravity, places = gravity_by_missed_row(assessment_of(advice)), places_in_design(advice.design)
+
+    def rank(remedy: Remedy) -> tuple[object, ...]:
+        if not (cure := remedy.cure):
+            return ()
+        changes = sorted((point.question, str(value)) for point, value in cure.changes)
+        # A plain cure is extended to all systems that need it, whichever comes first.
+        rows = () if cure.is_plain else remedy.rows
+        place = sorted(places.get(("workload", row.workload), 0) for row in rows)
+        return gravity[remedy.rows[0]], not cure.one_cluster, -cure.effort, changes, place
+
+    return sorted(remedies, key=rank)
 
 
 def _extends_earlier_cure(remedy: Remedy, earlier: Remedy, refused: Set[Row]) -> bool:

@@ -1,22 +1,29 @@
-"""The changes that the search for a cure may try, and the advices on the latest of them."""
+"""What a cure is, the changes that its search may try, and the advices on the latest of them."""
 
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
+from dataclasses import dataclass, field
 from functools import partial
 
+from facts.products import CONTROLLER
 from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
-from knowledge.advice import Advice
+from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.capacity.failures import Span
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_changes import (
     Changes,
     candidate_changes_for_row,
     is_shortage,
 )
-from knowledge.search.changes import Point, answer_at
+from knowledge.search.candidate_methods import MethodUse
+from knowledge.search.changes import Change, Point, answer_at
+from knowledge.search.effort import effort_of_changing
+from knowledge.search.proposals.variant_search import OneCluster
 from knowledge.search.trials import (
     advice_after,
 )
@@ -24,6 +31,49 @@ from knowledge.tables.windows_releases import is_supported_and_not_near_end
 from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
 
 _MAX_KEPT = 4
+
+
+@dataclass(frozen=True)
+class Cure:
+    """The changes that cure a miss.
+
+    The ``changes`` apply after the ``method`` is used or two sites become ``one_cluster``, if
+    either is set. ``drawbacks`` are the new warnings that the cure brings.
+
+    If the cure ``relaxes``, its last change loosens the limit to what is achieved. If other parts
+    of the cure improve that result, ``reaches`` is the range achieved with them.
+
+    At the ``narrowed_sites`` the cure survives only the loss of one building, not of the site.
+    """
+
+    changes: tuple[Change, ...]
+    relaxes: bool = False
+    reaches: Span | None = None
+    one_cluster: OneCluster | None = None
+    drawbacks: tuple[Noted, ...] = field(default=(), compare=False)
+    method: MethodUse | None = None
+    narrowed_sites: tuple[str, ...] = ()
+
+    @property
+    def is_concession(self) -> bool:
+        """Whether the cure lowers a requirement, which makes it the last resort."""
+        return self.relaxes or bool(self.narrowed_sites)
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether the cure only changes answers, and lowers no requirement."""
+        return not (self.method or self.one_cluster or self.is_concession)
+
+    @property
+    def effort(self) -> int:
+        """How large the change of answers and of the method is."""
+        effort = effort_of_changing(point for point, _ in self.changes)
+        return effort + self.method.effort if self.method else effort
+
+    @property
+    def changes_no_workload(self) -> bool:
+        """Whether the cure changes only sites and links, and so is the same for every workload."""
+        return not self.method and all(point.entity != "workload" for point, _ in self.changes)
 
 
 def can_try_on_one_workload(row: Row, changes: Changes) -> bool:
@@ -35,6 +85,23 @@ def can_try_on_one_workload(row: Row, changes: Changes) -> bool:
         return False
     widens_link = any(point.question == "replica_mbps" for point in changes)
     return bool(row.chain) and not is_shortage(row) and not widens_link
+
+
+def is_directory_rpo(advice: Advice, row: Row) -> bool:
+    """Tell whether a row is about the RPO of domain controllers that replication has to meet."""
+    if row.measure is not Measure.RPO or row.event is Event.CORRUPTION or not row.workload:
+        return False
+    return blueprint_of(advice).workloads[row.workload].product == CONTROLLER
+
+
+def is_sound_for_directory(advice: Advice, row: Row, trial: Advice) -> bool:
+    """Tell whether a trial adds no VM or storage copy for the RPO of domain controllers."""
+    if not is_directory_rpo(advice, row):
+        return True
+    was, now = (blueprint_of(own).workloads.get(row.workload) for own in (advice, trial))
+    if not (now and now.copy and now.copy.kind_entry.copies_whole_machines):
+        return True
+    return bool(was and was.copy and was.copy.kind == now.copy.kind)
 
 
 def allowed_candidate_changes(advice: Advice, row: Row) -> Iterator[Changes]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import partial
 from heapq import heappop, heappush
 from itertools import count
@@ -16,7 +16,6 @@ from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
-from knowledge.estate.capacity.failures import Span
 from knowledge.estate.planning.workloads import question_id_for_limit
 from knowledge.reasoning.advisor import advise
 from knowledge.search.candidate_backups import restore_limit_raised_until_met
@@ -33,14 +32,17 @@ from knowledge.search.candidate_methods import (
 from knowledge.search.change_builders import site_change
 from knowledge.search.changes import Change, Point, design_with_changes, places_in_design
 from knowledge.search.cluster_sample import advice_on_cluster_sample
+from knowledge.search.cure_trials import Cure as Cure
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
     cached_advice_after,
     can_try_on_one_workload,
+    is_directory_rpo,
+    is_sound_for_directory,
 )
 from knowledge.search.effort import METHOD, effort_of_changing
 from knowledge.search.lasting_results import lasting
-from knowledge.search.proposals.variant_search import OneCluster, two_site_clusters_for_workload
+from knowledge.search.proposals.variant_search import two_site_clusters_for_workload
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import (
     MISSED,
@@ -64,56 +66,31 @@ _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 _ROW_KEY = attrgetter("key")
 
 
-@dataclass(frozen=True)
-class Cure:
-    """The changes that cure a miss.
-
-    The ``changes`` apply after the ``method`` is used or two sites become ``one_cluster``, if
-    either is set. ``drawbacks`` are the new warnings that the cure brings.
-
-    If the cure ``relaxes``, its last change loosens the limit to what is achieved. If other parts
-    of the cure improve that result, ``reaches`` is the range achieved with them.
-
-    At the ``narrowed_sites`` the cure survives only the loss of one building, not of the site.
-    """
-
-    changes: tuple[Change, ...]
-    relaxes: bool = False
-    reaches: Span | None = None
-    one_cluster: OneCluster | None = None
-    drawbacks: tuple[Noted, ...] = field(default=(), compare=False)
-    method: MethodUse | None = None
-    narrowed_sites: tuple[str, ...] = ()
-
-    @property
-    def is_concession(self) -> bool:
-        """Whether the cure lowers a requirement, which makes it the last resort."""
-        return self.relaxes or bool(self.narrowed_sites)
-
-    @property
-    def is_plain(self) -> bool:
-        """Whether the cure only changes answers, and lowers no requirement."""
-        return not (self.method or self.one_cluster or self.is_concession)
-
-    @property
-    def effort(self) -> int:
-        """How large the change of answers and of the method is."""
-        effort = effort_of_changing(point for point, _ in self.changes)
-        return effort + self.method.effort if self.method else effort
-
-    @property
-    def changes_no_workload(self) -> bool:
-        """Whether the cure changes only sites and links, and so is the same for every workload."""
-        return not self.method and all(point.entity != "workload" for point, _ in self.changes)
-
-
 def cure_for_row(advice: Advice, row: Row) -> Cure | None:
     """Return the cure for a missed row, which every output shows; None if none is found."""
     usual = usual_cure_for_row(advice, row)
+    if usual and is_directory_rpo(advice, row):
+        find = partial(_cure_of_directory, advice, row, usual)
+        return lasting(advice, f"directory cure {row.key}", find)
     if row.event is not Event.MAINTENANCE or row.status not in MISSED:
         return usual
     lighter = lasting(advice, f"second host {row.key}", partial(_cure_by_second_host, advice, row))
     return lighter if lighter and (usual is None or lighter.effort < usual.effort) else usual
+
+
+def _cure_of_directory(advice: Advice, row: Row, usual: Cure) -> Cure | None:
+    """Return a cure that copies no domain controller. Sites are joined only for other systems."""
+    is_sound = partial(is_sound_for_directory, advice, row)
+    if usual.one_cluster:
+        missed = (own for own in assessment_of(advice).rows if own.status in MISSED)
+        stands = any(
+            own.event is Event.SITE and not is_directory_rpo(advice, own) for own in missed
+        )
+    else:
+        stands = is_sound(
+            usual.method.advice if usual.method else advice_after(advice, usual.changes)
+        )
+    return usual if stands else _find_best_cure(advice, row, is_sound, may_join=False)
 
 
 def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
@@ -171,20 +148,30 @@ def refusal_postpones_cure_in_large_design(advice: Advice, row: Row) -> bool:
     return row.workload in map(attrgetter("name"), assessment_of(advice).blueprint.obstacles)
 
 
-def _find_best_cure(advice: Advice, row: Row) -> Cure | None:
+def _find_best_cure(
+    advice: Advice,
+    row: Row,
+    is_sound: Callable[[Advice], bool] = lambda _: True,
+    *,
+    may_join: bool = True,
+) -> Cure | None:
     if refusal_postpones_cure_in_large_design(advice, row):
         return None
-    cures = _cures_by_changing_answers(advice, row)
+    cures = _cures_by_changing_answers(advice, row, is_sound)
     if is_status_set_by_denial(row):
         return next((cure for cure in cures if not cure.is_concession), None)
     smallest = min((cure.effort for cure in cures if not cure.is_concession), default=inf)
     if smallest > METHOD:
-        cures += _cures_by_changing_method(methods_meeting_requirement(advice, row), row, smallest)
+        cures += _cures_by_changing_method(
+            methods_meeting_requirement(advice, row), row, smallest, is_sound
+        )
     # Rebuilding sites, or providing for a refused method, comes last.
-    if all(cure.is_concession for cure in cures):
+    if may_join and all(cure.is_concession for cure in cures):
         cures += _cures_by_joining_sites(advice, row)
     if all(cure.is_concession for cure in cures):
-        cures += _cures_by_changing_method(refused_methods_with_way_out(advice, row), row, inf)
+        cures += _cures_by_changing_method(
+            refused_methods_with_way_out(advice, row), row, inf, is_sound
+        )
     limit = achievable_limit(row)
     if all(cure.narrowed_sites for cure in cures) and limit and limit > (row.required or 0):
         return _cure_by_relaxing_limit(advice, row, limit)
@@ -192,7 +179,9 @@ def _find_best_cure(advice: Advice, row: Row) -> Cure | None:
     return min(cures, key=partial(_cure_sort_key, has_no_copy=has_no_copy), default=None)
 
 
-def _cures_by_changing_answers(advice: Advice, row: Row) -> list[Cure]:
+def _cures_by_changing_answers(
+    advice: Advice, row: Row, is_sound: Callable[[Advice], bool]
+) -> list[Cure]:
     """Return the cures that only change answers.
 
     To save time, the changes may be tried on only a part of a large design.
@@ -218,7 +207,7 @@ def _cures_by_changing_answers(advice: Advice, row: Row) -> list[Cure]:
                 lambda missed: any(allowed_candidate_changes(advice, missed)),
             ),
         )
-    goal = _Goal(start, row, _ROW_KEY)
+    goal = _Goal(start, row, _ROW_KEY, is_sound)
     cure = _search_least_effort_cure(start, goal, row, trials, confirm=is_small_design(advice))
     nearest = (
         goal.smallest_concession_from_failed_trials()
@@ -229,11 +218,11 @@ def _cures_by_changing_answers(advice: Advice, row: Row) -> list[Cure]:
 
 
 def _cures_by_changing_method(
-    uses: Sequence[MethodUse], target: Row, smallest: float
+    uses: Sequence[MethodUse], target: Row, smallest: float, is_sound: Callable[[Advice], bool]
 ) -> Iterator[Cure]:
     """Yield ever smaller cures that use another method, each with the further changes it needs."""
     for use in uses[:_MAX_METHODS]:
-        if use.effort >= smallest:
+        if use.effort >= smallest or not is_sound(use.advice):
             continue
         goal = _Goal(
             use.table.trial_base_advice,

@@ -16,6 +16,7 @@ from facts.question_bank import UNKNOWN, Value
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.model import Row, Status
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.incremental_cache import IncrementalCache
@@ -73,6 +74,15 @@ def is_small_design(advice: Advice) -> bool:
     return len(workloads) <= MAX_WHOLE_WORKLOADS and sum(machines) <= MAX_WHOLE_MACHINES
 
 
+def with_providers(blueprint: Blueprint, workloads: Iterable[str]) -> set[str]:
+    """Return some workloads and all that they depend on, directly or not."""
+    needed = set(workloads)
+    for name in reversed(list(blueprint.workloads)):  # providers stand before their dependants
+        if name in needed:
+            needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))
+    return needed
+
+
 def design_reduced_to_workloads(advice: Advice, *workloads: str) -> Design:
     """Return the design reduced to some workloads and their providers.
 
@@ -83,9 +93,7 @@ def design_reduced_to_workloads(advice: Advice, *workloads: str) -> Design:
     resolved = resolved_answers_of(advice).workloads
     holders = (name for name, answers in resolved.items() if states_guest_iscsi_disks(answers))
     needed.update({resolved[name]["site"].value: name for name in holders}.values())
-    for name in reversed(list(blueprint.workloads)):
-        if name in needed:
-            needed.update(*(dependency.providers for dependency in blueprint.dependencies[name]))
+    needed = with_providers(blueprint, needed)
     kept = tuple(workload for workload in advice.design.workloads if workload.name in needed)
     # the workloads that are left out may be why a site has a cluster
     clustered = {cluster.site for cluster in blueprint.clusters.values() if cluster.clustered}

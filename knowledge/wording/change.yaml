@@ -18,5 +18,6 @@ with-loss: {en: "{way}; data lost: {loss}", ja: "{way} (データ損失: {loss})
 hosts: {en: Hosts, ja: ホストの台数}
 item: {en: Item, ja: 品目}
 risk.applies: {en: "yes: {who}", ja: "あり ({who})"}
+risk.still-stops: {en: "this failure still stops VMs: {who}", ja: "変更後も同じ障害で仮想マシンが停止 ({who})"}
 risk.none: {en: "no", ja: なし}
 conditions: {en: "The verdict would depend on: {what}.", ja: "変更後の判定の前提: {what}。"}

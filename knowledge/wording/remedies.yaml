@@ -59,6 +59,7 @@ exact.backup.isolated.yes: {en: "keep one copy of the backups of {who} offline o
 exact.host_count: {en: "bring the number of hosts at {who} to {value}", ja: "{who}のホストを{value}台にする"}
 exact.host_memory: {en: "give each host at {who} {value} GB of memory for VMs", ja: "{who}の各ホストの仮想マシン用メモリを{value} GB にする"}
 exact.host_installed_memory: {en: "install {value} GB of memory in each host at {who}", ja: "{who}の各ホストの搭載メモリを{value} GB にする"}
+exact.adapters: {en: "give each host at {who} {value} network ports", ja: "{who}の各ホストの NIC を{value}ポートにする"}
 exact.host_cores: {en: "give each host at {who} {value} cores", ja: "{who}の各ホストを{value}コアにする"}
 exact.volume_gb: {en: "provide {value} of disk space at {who}", ja: "{who}に{value}のディスク容量を用意する"}
 exact.s2d.drives: {en: "give each host at {who} {value} capacity drives", ja: "{who}の各ホストの容量ドライブを{value}台にする"}

@@ -13,6 +13,7 @@ from knowledge.briefing.answers.replies import numbered_decisions, unmatched_rep
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import stated_design
+from knowledge.briefing.failures.remaining_risks import is_survived
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.proposals.as_built import built_platforms
@@ -108,10 +109,13 @@ def assert_dialog_has_changed_risks(preview):
         for advice in (preview.before, preview.after)
     )
     lines = preview_lines_by_section_title(preview, "en")["Risks"]
-    for line in sorted(lines, key=lambda line: line.entries[-1].text != "no"):
-        (told.discard if line.entries[-1].text == "no" else told.add)(
-            line.label.replace(unconfirmed, "")
-        )
+    gone, present = set(), set()
+    for line, risk in zip(lines, preview.risks, strict=True):
+        was, now = risk.values[0].value, risk.values[-1].value
+        is_over = not now and (not was or is_survived(preview.after, was))
+        assert (line.entries[-1].text == "no") == is_over, f"the dialog misreports {line.label}"
+        (present if now else gone).add(line.label.replace(unconfirmed, ""))
+    told = (told - gone) | present
     assert told == resulting, f"the dialog misreports the risks {told ^ resulting}"
 
 

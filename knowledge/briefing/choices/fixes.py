@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from itertools import islice
 
 from knowledge.advice import Advice
 from knowledge.briefing.choices.concessions import fewer_recovered_systems, looser_limits
 from knowledge.briefing.choices.joined_cures import joined_cures
+from knowledge.briefing.choices.locality import sites_losing_existing_cluster
 from knowledge.briefing.choices.needless_changes import without_needless_changes
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.choices.ways_out import (
@@ -20,7 +22,8 @@ from knowledge.briefing.choices.ways_out import (
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.cures import rival_cures
+from knowledge.search.cure_trials import is_directory_rpo
+from knowledge.search.cures import cure_for_row, rival_cures
 from knowledge.search.fix_ranking import (
     flaws_of,
     orders_less,
@@ -48,7 +51,15 @@ def fixes_as_found(advice: Advice, decision: Refused | Missed) -> list[Choice]:
     starts = [*looser_limits(decision), *untried_ways_out(advice, decision, by_name=True)]
     starts = [*joined_cures(advice, decision), *starts]
     ways = [way for start in starts if (way := completed_way(advice, decision, start))]
-    return ways if len(ways) > 1 else []
+    return [*(ways if len(ways) > 1 else ()), *_fixes_that_copy_controllers(advice, decision)]
+
+
+def _fixes_that_copy_controllers(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
+    """Yield the usual cures if we advise against one of them, which release 1.7 offered."""
+    cured = [own for own in decision.remedies if own.cure and not own.cured_along]
+    of_directory = (own for own in cured if is_directory_rpo(advice, own.rows[0]))
+    if any(own.cure != cure_for_row(advice, own.rows[0]) for own in of_directory):
+        yield Choice("", remedies=tuple(replace(own, is_usual=True) for own in cured))
 
 
 def _fixes_of_refusal(advice: Advice, decision: Refused | Missed) -> list[Choice]:
@@ -120,7 +131,13 @@ def _is_better(advice: Advice, fix: Choice, other: Choice) -> bool:
     def rank(own: Choice) -> tuple[object, ...]:
         # Nobody is advised to drop protection that they asked for just because that is cheaper.
         drops = any((point.question, value) in _UNPROTECTED for point, value in own.changes)
-        return own.is_concession, flaws_of(advice_after_choice(advice, own)), drops
+        after = advice_after_choice(advice, own)
+        return (
+            own.is_concession,
+            bool(sites_losing_existing_cluster(advice, after)),
+            flaws_of(after),
+            drops,
+        )
 
     if fix.is_concession and other.is_concession:
         return False  # the one that gives up more would always cost less

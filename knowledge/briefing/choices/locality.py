@@ -17,6 +17,7 @@ from facts.versions.recorded_choices import (
 )
 from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.lasting_results import lasting
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.decided.architecture import architecture_in
@@ -31,6 +32,7 @@ from knowledge.search.proposals.open_points import STORAGE
 from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.variants import recommended, stated_design
 
+_PLATFORM = "wishes.platform"
 PENDING = "pending"
 """The id under which a trial holds its proposals, until its choice is taken and recorded."""
 
@@ -140,6 +142,30 @@ def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
         }
     local = recommended(holding(changed, platforms), after.as_of, after)
     return min(local, after, key=count_shortfalls)
+
+
+def sites_losing_existing_cluster(before: Advice, after: Advice) -> set[str]:
+    """Return the sites whose existing cluster a change turns into standalone hosts."""
+    had = {
+        own.site for own in blueprint_of(before).clusters.values() if own.existing and own.clustered
+    }
+    have = {own.site for own in blueprint_of(after).clusters.values() if own.clustered}
+    return had.intersection(blueprint_of(after).sites) - have
+
+
+def with_existing_clusters_kept(before: Advice, after: Advice) -> Advice:
+    """Keep each existing cluster that a change makes dispensable, unless that misses more."""
+    losing = sites_losing_existing_cluster(before, after)
+    changed = stated_design(after)
+    clusters: Decided = {
+        ("site", (site.name,)): {_PLATFORM: "host-cluster"}
+        for site in changed.sites
+        if site.name in losing and site.answers.get(_PLATFORM) != "standalone"
+    }
+    if not clusters:
+        return after
+    kept = recommended(holding(changed, clusters), after.as_of, after)
+    return min(kept, after, key=lambda own: count_shortfalls(own).missed)
 
 
 def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:

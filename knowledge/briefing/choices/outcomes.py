@@ -14,6 +14,7 @@ from knowledge.briefing.choices.locality import (
     advice_on_changed_design,
     sites_with_other_platform,
     stated_design,
+    with_existing_clusters_kept,
     with_other_platforms_kept,
 )
 from knowledge.briefing.decision_kinds import Choice, Remedy
@@ -25,7 +26,7 @@ from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
-from knowledge.search.cures import cure_for_row
+from knowledge.search.cures import cure_for_row, usual_cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import lasting
 from knowledge.search.taking_cures import (
@@ -81,7 +82,7 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
                 if choice.states_facts
                 else advice_with_owned_changes_as_plans(after, changed)
             )
-        return with_other_platforms_kept(advice, after)
+        return with_existing_clusters_kept(advice, with_other_platforms_kept(advice, after))
 
     if choice.withdraws:
         return advice_after_choice(
@@ -104,7 +105,7 @@ def advice_after_remedies(
 
 
 def _remedy_key(remedy: Remedy, new_site: str) -> object:
-    return remedy.plain_changes or ([row.key for row in remedy.rows], new_site)
+    return remedy.plain_changes or ([row.key for row in remedy.rows], new_site, remedy.is_usual)
 
 
 def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice | None:
@@ -112,7 +113,8 @@ def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice | None
     if remedy.plain_changes:
         return advice_after_curing_changes(advice, remedy.plain_changes)
     rows = rows_still_missed(advice, remedy.rows)
-    cure = cure_for_row(advice, rows[0]) if rows else None
+    find = usual_cure_for_row if remedy.is_usual else cure_for_row
+    cure = find(advice, rows[0]) if rows else None
     return advice_after_cure(advice, rows, cure, new_site) if cure else None
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from facts.environments import TESTING, environment_of
@@ -20,7 +20,7 @@ from knowledge.search.proposals.answers.tiny_sites import (
     shortest_rto_if_hardware_is_replaceable,
 )
 from knowledge.search.proposals.candidates import RECOVERY_SITE
-from knowledge.search.trials import MISSED, advice_after, worse_than
+from knowledge.search.trials import MISSED, advice_after, with_providers, worse_than
 from knowledge.tables.choices import Circumstance, Recommendation, TradeEntry
 
 _HOUSE_RULE = Point("design", (), "house_rules.combined_clustering")
@@ -113,19 +113,11 @@ def requirements_at_stake(
         rows = [row for row in rows_made_worse(advice, trial) if row.workload]
         needs = {row.workload: row for row in reversed(rows)}
         for row in rows:
-            for provider in _providers_of(blueprint_of(advice), row.workload):
+            for provider in with_providers(blueprint_of(advice), [row.workload]):
                 needs.setdefault(provider, row)
         return needs
 
     return advice.once(f"at stake in {entry.topic} {workloads}", work_out)
-
-
-def _providers_of(blueprint: Blueprint, name: str) -> Iterator[str]:
-    needed = {name}
-    for other in reversed(list(blueprint.workloads)):  # providers stand before their dependants
-        if other in needed:
-            needed.update(*(need.providers for need in blueprint.dependencies[other]))
-            yield other
 
 
 def rows_made_worse(before: Advice, after: Advice) -> list[Row]:

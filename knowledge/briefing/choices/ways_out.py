@@ -14,7 +14,7 @@ from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row
+from knowledge.estate.assessment.model import Row, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
@@ -22,6 +22,7 @@ from knowledge.search.achievable_limits import with_achievable_limit
 from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
+    is_sound_for_directory,
 )
 from knowledge.search.cures import firm_warnings
 from knowledge.search.trials import (
@@ -40,6 +41,7 @@ from knowledge.tables.windows_releases import is_supported_and_not_near_end
 _MAX_LIFTS, _MAX_STEPS = 2, 3
 """The most further ways to make one option possible, and trials that complete a way."""
 _RELEASES = ("host_release", "guest_system", "product_release")
+_LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
 _Edits = tuple[Edit, ...]
 
 
@@ -58,6 +60,7 @@ def untried_ways_out(
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
         _declared_ways(advice, decision),
         _second_standalone_hosts(advice, decision),
+        _more_ports(advice, decision),
     )
     return [Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits]
 
@@ -92,13 +95,33 @@ def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iter
         )
 
 
+def _more_ports(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield the ports that the cable plan uses, in pairs, for the hosts that have too few."""
+    clusters, needed = blueprint_of(advice).clusters, dict[Point, int]()
+    for row in (row for remedy in decision.remedies for row in remedy.rows):
+        if row.reason in _LACK_OF_PORTS:
+            cluster = clusters[row.cluster]
+            point, ports = Point("site", (cluster.site,), "adapters"), len(cluster.host.ports)
+            needed[point] = max(ports + ports % 2, needed.get(point, 0))
+    yield tuple(needed.items())
+
+
 def works_as_it_is(advice: Advice, decision: Refused | Missed, way: Choice) -> bool:
     """Tell whether a way settles a decision, on supported releases and with no row worse."""
     if _on_supported_releases(advice, decision, way.changes) != way.changes:
         return False
     trial = advice_after_choice(advice, way)
     left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
-    return not (left or _missed_or_worse_row(advice, decision, trial))
+    return not (
+        left
+        or _missed_or_worse_row(advice, decision, trial)
+        or _copies_controllers(advice, decision, trial)
+    )
+
+
+def _copies_controllers(advice: Advice, decision: Refused | Missed, trial: Advice) -> bool:
+    rows = (row for remedy in decision.remedies for row in remedy.rows)
+    return not all(is_sound_for_directory(advice, row, trial) for row in rows)
 
 
 def _is_about(decision: Refused | Missed, obstacle: Obstacle) -> bool:
@@ -140,6 +163,8 @@ def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Ch
             further = (tuple(more.items()) for more in allowed_candidate_changes(trial, row))
         elif way.remedies:
             return way
+        elif _copies_controllers(advice, decision, trial):
+            break
         else:
             narrowed = sites_narrowed_to_building_loss(assessment_of(advice), assessment_of(trial))
             return replace(way, narrowed_sites=narrowed)
@@ -156,7 +181,17 @@ def _missed_or_worse_row(advice: Advice, decision: Refused | Missed, trial: Advi
     is_worse = worse_than(assessment_of(advice).rows, requirement_key)
     to_cure = {row.key for remedy in decision.remedies for row in remedy.rows}
     missed = (row for row in assessment_of(trial).rows if row.status in MISSED)
-    return next((row for row in missed if row.key in to_cure or is_worse(row)), None)
+    lifted = set(obstacles_to_design(advice)).difference(obstacles_to_design(trial))
+    refused = {
+        own.name for own in lifted if own.subject == "workload" and not _is_about(decision, own)
+    }
+
+    def counts(row: Row) -> bool:
+        # A system that could not be built at all is no worse off for being at risk.
+        is_excused = row.status is Status.AT_RISK and row.workload in refused
+        return row.key in to_cure or (is_worse(row) and not is_excused)
+
+    return next(filter(counts, missed), None)
 
 
 def _declared_ways(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:

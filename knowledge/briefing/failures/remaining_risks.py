@@ -53,11 +53,18 @@ def remaining_risks(advice: Advice) -> list[RemainingRisk]:
 
 def is_survived(advice: Advice, risk: RemainingRisk) -> bool:
     """Tell whether the failure behind another design's risk leaves no system of this one down."""
+    return not places_still_stopped(advice, risk)
+
+
+def places_still_stopped(advice: Advice, risk: RemainingRisk) -> list[str]:
+    """Return the sites or clusters of another design's risk where its failure stops a system."""
     if not (played := risk_traits_or_default(risk.kind).played):
-        return True
+        return []
     workloads = blueprint_of(advice).workloads
-    return not any(
-        recovery.own_way.stays_down
+    stopped = {
+        place
         for name, recovery in briefing_of(advice).recoveries_by_workload(Incident(played)).items()
-        if {workloads[name].site, workloads[name].cluster}.intersection(risk.affected_names)
-    )
+        if recovery.own_way.stays_down
+        for place in (workloads[name].site, workloads[name].cluster)
+    }
+    return [place for place in risk.affected_names if place in stopped]

@@ -245,13 +245,20 @@ class _PreviewLineWriter:
             )
             return self._change_phrase("risk.applies", who=whom)
 
-        return WordedLine(
-            title,
-            "",
-            self._cell_for_each_result(
-                line.values, affected_subjects_text, self._change_phrase("risk.none")
-            ),
+        cells = self._cell_for_each_result(
+            line.values, affected_subjects_text, self._change_phrase("risk.none")
         )
+        return WordedLine(title, "", tuple(map(self._with_stopped_places, cells, line.values)))
+
+    def _with_stopped_places(self, cell: Entry, risk: Value[RemainingRisk]) -> Entry:
+        if not risk.still_stopped:
+            return cell
+        who = display_name_for_subjects(
+            blueprint_of(self._preview.before), risk.still_stopped, self._language, "site"
+        )
+        texts = [cell.text] if risk.value else []
+        texts.append(self._change_phrase("risk.still-stops", who=who))
+        return replace(cell, text=join_phrases_for_table_cell(texts, self._language))
 
     def _cell_for_each_result(
         self,

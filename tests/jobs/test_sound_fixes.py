@@ -1,0 +1,151 @@
+"""A fix gives up nothing in passing, suits its product, and is the same under any names."""
+
+import random
+
+import pytest
+
+from hyperv_ha_advisor import assess
+from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
+from knowledge.briefing.change_preview import preview_change
+from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.text.briefing.change_preview import preview_lines_by_section_title
+from tests.jobs.step_checks import assert_dialog_has_changed_risks
+from tests.jobs.test_complete_fixes import (
+    AD,
+    DR,
+    EXISTING,
+    LINK,
+    MAIN,
+    RESTART,
+    after,
+    changed,
+    design_of,
+    first_decision,
+    ordered,
+    system,
+)
+from tests.support.choosing import released, taken
+
+CLUSTER = MAIN | EXISTING | {"host_count": 3, "host_cores": 16, "shared_storage": {"iscsi": True}}
+CLUSTER["volume_gb"] = 5000
+
+
+def misses(result):
+    return [
+        own
+        for own in numbered_decisions(result.advice)
+        if own.decision.topic in ("missed", "refused")
+    ]
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    ("choice", "told"), [("two-hosts", "this failure still stops VMs: Main"), ("two-spares", "no")]
+)
+def test_a_risk_is_gone_only_if_its_failure_is_survived(choice, told):
+    given = released("thirteen-vms")
+    preview = preview_change(
+        assess(given).advice, assess(taken(given, "small-pool", choice)).advice
+    )
+    lines = preview_lines_by_section_title(preview, "en")["Risks"]
+    assert [line.entries[-1].text for line in lines if "pool of three" in line.label] == [told]
+    assert_dialog_has_changed_risks(preview)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("exists", [True, False])
+def test_no_fix_dissolves_an_existing_cluster(exists):
+    site = {
+        "name": "Main",
+        "standing": exists,
+        "host_release": "2008R2",
+        "host_edition": "enterprise",
+    }
+    site |= {"host_count": 2, "shared_storage": {"fc-san": True}}
+    guest = {"guest_system": "2008R2", "stateful": True, "cluster_aware": True, **RESTART}
+    guest |= {
+        "guest_storage": {"virtual-fibre-channel": True},
+        "wishes": {"guest_layer": "guest-cluster"},
+    }
+    result = assess(design := design_of([site], [system("Ledger", "other", 2, 8, 100, **guest)]))
+    clustered = []
+    for numbered in misses(result):
+        *fixes, _ = choices_of(result.advice, numbered.decision)
+        assert fixes
+        for fix in fixes:
+            (cluster,) = after(design, numbered.id, fix.id).assessment.blueprint.clusters.values()
+            clustered.append(cluster.clustered)
+    assert all(clustered) == exists
+
+
+def replicated(loss, round_trip, product=AD):
+    needs = {"instances": 2, "disaster": {"outage": "2 h", "loss": loss}}
+    link = LINK | {"round_trip": round_trip}
+    return design_of([MAIN, DR], [system("Core", product, 2, 4, 60, **needs)], [link])
+
+
+def copies_machines(result):
+    return result.assessment.blueprint.workloads["Core"].copy.kind_entry.copies_whole_machines
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    ("loss", "round_trip"), [(0, "up-to-5"), (0, "more"), ("45 s", "up-to-5"), ("2 min", "more")]
+)
+def test_no_fix_copies_domain_controllers_for_their_rpo(loss, round_trip):
+    numbered, fixes = first_decision(assess(design := replicated(loss, round_trip)))
+    assert changed(fixes[0])["directory.change_notification"] == "yes"
+    for fix in fixes:
+        fixed = after(design, numbered.id, fix.id)
+        assert (fixed.status, copies_machines(fixed)) == ("met", False)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("product", "round_trip"), [(AD, "up-to-5"), ("other", "more")])
+def test_the_copy_stays_for_other_products_and_under_the_id_of_1_7(product, round_trip):
+    design = replicated(0, round_trip, product)
+    assert copies_machines(after(design, first_decision(assess(design))[0].id, "cure"))
+
+
+def two_farms(small, large):
+    """The ``large`` farm needs both databases made redundant, which cures the ``small`` too."""
+
+    def farm(name, outage, *databases):
+        needs = {"tolerated": {"outage": outage}, "depends_on": databases}
+        return system(name, "web-server", 2, 4, 60, deployment="farm", instances=2, **needs)
+
+    databases = [
+        system(name, "sql-server", 4, 8, 100, deployment="standalone") for name in ("D1", "D2")
+    ]
+    farms = [farm(small, "125 s", "D1"), farm(large, "120 s", "D1", "D2")]
+    return design_of([CLUSTER], [*databases, *farms])
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("names", ["XY", "YX"])
+def test_names_do_not_split_a_decision(names):
+    (numbered,) = misses(assess(design := two_farms(*names)))
+    assert after(design, numbered.id, "cure").status == "met"
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("choice", ["accept", "cure"])
+def test_a_decision_that_1_7_split_by_name_can_be_answered(choice):
+    of_1_7 = "missed-285d7d6b"
+    result = after(two_farms("X", "Y"), of_1_7, choice)
+    assert {own.id for own in misses(result) if own.is_made} == {of_1_7}
+    assert not unmatched_replies(result.advice)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("seed", range(4))
+def test_too_few_ports_are_added(seed):
+    exists = seed % 2 == 0
+    site = CLUSTER | {"standing": exists, "adapters": random.Random(seed).randint(1, 5)}
+    site["wishes"] = {"network_pattern": "separate"}
+    design = design_of([site], [system("App", "other", 2, 8, 100, **RESTART)])
+    numbered, (fix, *_) = first_decision(assess(design))
+    # Two ports each for the VMs, management, the cluster, live migration and iSCSI.
+    assert changed(fix) == {"adapters": 10}
+    fixed = after(design, numbered.id, "cure")
+    assert (fixed.status, bool(ordered(fixed, "upgrade"))) == ("met", exists)
