@@ -149,3 +149,14 @@ def test_too_few_ports_are_added(seed):
     assert changed(fix) == {"adapters": 10}
     fixed = after(design, numbered.id, "cure")
     assert (fixed.status, bool(ordered(fixed, "upgrade"))) == ("met", exists)
+
+
+@pytest.mark.parametrize(("release", "team"), [(2022, "set"), ("2012R2", "lbfo-team")])
+def test_two_paths_leave_no_single_one_and_use_set_where_it_exists(release, team):
+    plans = {"management": "single-nic", "iscsi-host": "separate-segments"}
+    networks = {kind: {"plan": "own-network", "redundancy": way} for kind, way in plans.items()}
+    site = CLUSTER | {"host_release": release, "networks": networks}
+    design = design_of([site], [system("App", "other", 2, 8, 100, **RESTART)])
+    fixed = taken(design, "single-switch", "two-paths")
+    ways = [fixed.sites[0].answers[f"networks.{kind}.redundancy"] for kind in plans]
+    assert ways == [team, "mpio"]

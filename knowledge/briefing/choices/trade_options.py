@@ -187,16 +187,24 @@ def _raises_stated(advice: Advice, edit: Edit) -> bool:
 
 
 def _second_paths(advice: Advice, site: str) -> Iterator[Edit]:
-    """Yield a second switch, and the best redundancy for each network that has a single NIC."""
+    """Yield a second switch, and the best redundancy for each network that has a single path."""
     switches = Point("site", (site,), "switches")
     if answer_at(advice, switches).value == 1:
         yield switches, 2
     stated = advice.design.site(site).answers
+    clusters = blueprint_of(advice).clusters_at(site)
+    single = {f"network_redundancy.{kind}" for own in clusters for kind in own.single_networks}
     for topic, definition in DECISIONS.items():
-        if definition.wish and stated.get(definition.wish) == "single-nic":
-            options = advice.decision(topic, site).options
-            good = (option.id for option in options if option.merits and not option.high.is_barring)
-            yield (
-                Point("site", (site,), definition.wish),
-                min(good, key=lambda own: own not in ("mpio", "set"), default=None),
-            )
+        if definition.wish and (topic in single or stated.get(definition.wish) == "single-nic"):
+            yield Point("site", (site,), definition.wish), _best_redundancy(advice, topic, site)
+
+
+def _best_redundancy(advice: Advice, topic: str, site: str) -> str | None:
+    """Return how to make a network redundant. Hosts whose VMs get SET get no LBFO team."""
+    options = advice.decision(topic, site).options
+    good = (option.id for option in options if option.merits and not option.high.is_barring)
+    best = min(good, key=lambda own: own not in ("mpio", "set"), default=None)
+    of_vms = "network_redundancy.guest-service"
+    if best == "lbfo-team" and topic != of_vms and _best_redundancy(advice, of_vms, site) == "set":
+        return "set"
+    return best
