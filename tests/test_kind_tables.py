@@ -74,7 +74,6 @@ MAY_NAME_A_COPY = {
     "the same word as a deployment, or as an answer to places.replication": [
         "diagrams/network_model.py",
         "knowledge/estate/assessment/checks/support.py",
-        "knowledge/estate/assessment/failures/timing.py",
         "knowledge/estate/blueprint/platform.py",
         "knowledge/estate/licensing/sql.py",
         "knowledge/search/methods/unblocking.py",

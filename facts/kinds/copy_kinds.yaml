@@ -22,8 +22,8 @@ log-shipping:
   name: {en: Log shipping of SQL Server, ja: SQL Server のログ配布}
   listed: 3
   keeps: standby
-  lag: {by: range, record: scheduled-copy-lags-a-quarter-hour}
-  interval: null
+  lag: {by: intervals, record: shipped-logs-lag-by-their-interval}
+  interval: null  # that of the log backups
   traits: [started-by-hand]
   record: log-shipping-sends-backups
   support: {rows: null, from: null, limits: []}

@@ -51,8 +51,8 @@
   label: {en: "Log backup interval (minutes)", ja: "ログ バックアップの間隔 (分)"}
   title: {en: "How many minutes pass between two backups of the database's log at most?", ja: "データベースのログ バックアップの間隔は、最大で何分ですか"}
   help:
-    en: "A restore then loses only this interval, and takes longer because the logs are applied. For SQL Server with a new backup store, it is proposed where the RPO needs it. With log shipping, give the longer interval of its backup and copy jobs."
-    ja: "復元時のデータ損失はこの間隔までに収まり、ログの適用の分だけ復元時間が延びます。SQL Server でバックアップ保管先が新規の場合は、RPO に応じて提案します。ログ配布では、バックアップ ジョブとコピー ジョブのうち、長い方の間隔を入力します。"
+    en: "A restore then loses only this interval, and takes longer because the logs are applied. For SQL Server with a new backup store, it is proposed where the RPO needs it. With log shipping, give the longer interval of its backup and copy jobs; for new jobs it is proposed."
+    ja: "復元時のデータ損失はこの間隔までに収まり、ログの適用の分だけ復元時間が延びます。SQL Server でバックアップ保管先が新規の場合は、RPO に応じて提案します。ログ配布では、バックアップ ジョブとコピー ジョブのうち、長い方の間隔を入力します。新規のログ配布で未指定の場合は提案します。"
 - id: backup.server
   states: workload
   kind: word

@@ -5,6 +5,7 @@ from __future__ import annotations
 from knowledge.guidance import figure, guidance
 
 GENERAL = "log-backups-shorten-the-loss"
+SHIPPING_LAG = "shipped-logs-lag-by-their-interval"
 PROPOSED_FOR = "sql-server"
 """The only product for which log backups are proposed.
 

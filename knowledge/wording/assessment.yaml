@@ -346,7 +346,7 @@ reason.mirror-is-refused: {en: "The storage cannot be mirrored between the two l
 reason.raw-disks-not-copied: {en: "The inventory lists raw disks, which the copy leaves out.", ja: "仮想マシンの一覧に RAW ディスクがあり、これは複製に含まれない。"}
 reason.group-on-linux: {en: "On Linux the takeover depends on Pacemaker and its fencing, which this design does not cover.", ja: "Linux での引き継ぎは Pacemaker とそのフェンシングに依存するが、本設計はこれらを対象としていない。"}
 reason.linux-database-in-host-backup: {en: "A backup from the hosts does not keep a database on Linux consistent.", ja: "ホスト側からのバックアップでは、Linux 上のデータベースの整合性を保証できない。"}
-reason.changes-too-fast-for-azure: {en: "A VM changes {needed} MB/s, and Site Recovery takes up to {limit} MB/s (to be confirmed).", ja: "仮想マシンの変更量は {needed} MB/秒であるが、Site Recovery の上限は {limit} MB/秒である (要確認)。"}
+reason.changes-too-fast-for-azure: {en: "A VM changes {needed} MB/s, and Site Recovery takes up to {limit} MB/s.", ja: "仮想マシンの変更量は {needed} MB/秒であるが、Site Recovery の上限は {limit} MB/秒である。"}
 reason.outside-disks-not-copied: {en: "The copy leaves out the data outside the virtual hard disks.", ja: "仮想ハード ディスク以外に置いたデータは、複製に含まれない。"}
 reason.more-copies-than-hosts: {en: "The virtual SAN is to keep more copies than there are hosts.", ja: "仮想 SAN のコピー数が、ホスト数を超えている。"}
 reason.virtual-san-beyond-what-is-known: {en: "A virtual SAN is judged only on two or three hosts in one location.", ja: "仮想 SAN を判定できるのは、1 か所に置いた 2～3 台のホストの場合だけである。"}
@@ -523,7 +523,8 @@ proviso.settings: {en: "{settings} being switched on", ja: "{settings}の有効�
 presumed.backup.log_minutes: {en: "Longest interval of log shipping in minutes", ja: "ログ配布の間隔の上限 (分)"}
 setting.volumes.encryption: {en: "BitLocker at {whom}", ja: "{whom}の BitLocker"}
 setting.second_copy.back_to: {en: "the required recovery points of {whom}", ja: "{whom}に必要な回復ポイント"}
-setting.disaster.loss: {en: "a site link interval of 15 minutes for {whom}", ja: "{whom}のサイト間の複製間隔 (15 分)"}
+setting.disaster.loss: &site-link {en: "a site link interval of 15 minutes for {whom}", ja: "{whom}のサイト間の複製間隔 (15 分)"}
+setting.tolerated.loss: *site-link
 setting.replication_encryption: {en: "the encryption of the running replication", ja: "稼働中のレプリケーションの暗号化"}
 presumed.wishes.second_copy: {en: Method, ja: 複製方式}
 presumed.wishes.replica_interval: {en: Interval, ja: 複製間隔}

@@ -325,8 +325,6 @@ note.backup.copy.third-place: {en: "The backups are copied to new storage at a t
 note.backup.copy-schedule: {en: "A copy is sent every {hours} h; with its transfer, it is at most {age} h old.", ja: "コピーは {hours} 時間ごとに行う。転送時間を含めると、最大で {age} 時間前のデータになる。"}
 note.backup.copy-line: {en: "Sending them takes about {mbps} Mbps, which is not on the order list.", ja: "転送には約 {mbps} Mbps を使用する。この帯域は調達品に含まない。"}
 note.backup.capped: {en: "For {names}, the retention of the tier is capped at {days} days, the default tombstone lifetime; an older backup of the directory cannot be used.", ja: "{names}は、復元できる期間を、廃棄 (Tombstone) の有効期間の既定値である{days}日に短縮する。これより古いディレクトリのバックアップは使用できない。"}
-note.backup.in-guests: {en: "The backups are made inside the guests, so the backup product needs an agent for each system and application.", ja: "バックアップはゲスト OS 内で取得するため、各 OS とアプリケーションに対応するエージェントが必要である。"}
-note.backup.shared-in-guests: {en: "The shared data of {names} is backed up inside the guests, by an agent that supports clusters.", ja: "{names}の共有データは、クラスターに対応するエージェントを使用して、ゲスト OS 内でバックアップする。"}
 note.backup.logs: {en: "For {names}, the log is backed up to the store every {minutes} min.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする。"}
 note.backup.logs.proposed: {en: "For {names}, a log backup to the store every {minutes} min is proposed.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする (提案)。"}
 note.backup.log-backups-shorten-the-loss: {en: "Have the vendor confirm how the log is backed up.", ja: "ログのバックアップ方法は、ベンダーに確認する。"}

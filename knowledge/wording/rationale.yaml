@@ -1,6 +1,7 @@
 # The reasoning of the report. What stands in braces is filled in, as Markdown.
 section.platform: {en: "Cluster and storage", ja: "クラスターとストレージ"}
 section.networks: {en: "Networks", ja: "ネットワーク"}
+section.guest-jobs: {en: Replication and backup in the guests, ja: ゲスト OS 内のレプリケーションとバックアップ}
 section.replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
 section.methods: {en: "How the VMs are protected", ja: "仮想マシンの保護方式"}
 section.combining: {en: A guest cluster on top of the host cluster, ja: ホスト クラスターとゲスト クラスターの併用}
@@ -116,6 +117,7 @@ assumed.instances.no-limit: {en: "Further VMs may be added.", ja: "必要であ�
 assumed.cluster_aware.no: {en: "The application has no support for failover clustering.", ja: "アプリケーションは、フェールオーバー クラスターに対応していない。"}
 assumed.stateful.yes: {en: "The applications keep data on their servers, so load balancing cannot replace a restart.", ja: "アプリケーションはサーバー内にデータを保持するため、負荷分散だけでは代替できない。"}
 assumed.stateful.no: {en: "The servers keep no data of their own, so only the data of systems that they need counts as lost.", ja: "サーバー内にデータを保持しないため、データ損失は依存先のシステムの分だけを計上する。"}
+assumed.shared-in-guests: {en: "The exception is the shared data of {whom}, which is backed up inside the guests.", ja: "ただし、{whom}の共有データは、ゲスト OS 内でバックアップする。"}
 assumed.machine_backup.from-host: {en: "A backup product, which is not part of this design, backs up the VMs from the hosts.", ja: "仮想マシンは、別途用意するバックアップ製品でホスト側からバックアップする。"}
 assumed.offsite.no: {en: "No cloud service or off-site backup is used beyond those in this document.", ja: "本書に記載したもののほかに、クラウドや遠隔地バックアップは使用しない。"}
 assumed.vmm.no: {en: "Virtual Machine Manager does not manage the hosts.", ja: "ホストの管理に VMM は使用しない。"}

@@ -173,3 +173,23 @@ path.in-place: {en: "The hosts can be upgraded in place to a later release ({rel
 elsewhere: {en: "A separate document, “Notes for the engineer”, has the tasks for building and operation, and further advice.", ja: "構築と運用の作業、およびその他の留意点は、別紙「構築担当者向けの補足資料」に示す。"}
 resiliency_period.why: {en: "The cluster waits less for a host that has lost contact, which shortens the outage.", ja: "通信が途絶えたホストを待つ時間を縮め、停止時間を短くする。"}
 resiliency_period.rests: {en: "The restart times in this document hold only with this setting.", ja: "本書の再起動の所要時間は、この設定を前提とする。"}
+
+title.guest-jobs: {en: Settings of replication and backup in the guests, ja: ゲスト OS 内のレプリケーションとバックアップの設定}
+name.site_link: {en: Active Directory site link, ja: Active Directory のサイト リンク}
+name.shipping: {en: Log shipping (backup and copy jobs), ja: ログ配布 (バックアップとコピーのジョブ)}
+name.log_backups: {en: Log backups, ja: ログ バックアップ}
+name.vm_backup: {en: Backup of the VMs, ja: 仮想マシンのバックアップ}
+name.shared_backup: {en: Backup of the shared data, ja: 共有データのバックアップ}
+interval.given: {en: "every {minutes} min", ja: "{minutes} 分間隔"}
+interval.proposed: {en: "every {minutes} min (proposed)", ja: "{minutes} 分間隔 (提案)"}
+interval.assumed: {en: "at least every {minutes} min (existing setting, assumed)", ja: "{minutes} 分以内の間隔 (既設の設定値を想定)"}
+with-notification: {en: "{interval}, with change notification", ja: "{interval}、変更通知あり"}
+why.site-links-replicate-every-three-hours: {en: "Up to one interval of changes can be lost, and the default is {minutes} min.", ja: "この間隔までの変更を失う可能性がある。既定値は {minutes} 分である。"}
+why.notified-directory-lags-up-to-a-minute: {en: "Changes reach the other sites without waiting for the interval.", ja: "レプリケーション間隔を待たずに、変更をほかのサイトに反映する。"}
+why.shipped-logs-lag-by-their-interval: {en: "A failover can lose up to two intervals.", ja: "フェールオーバー時のデータ損失は、最大でこの間隔の倍である。"}
+why.log-shipping-owns-the-log-backups: {en: "No other job may back up the log.", ja: "ログ バックアップは、このジョブだけで取得する。"}
+why.log-backups-shorten-the-loss: {en: "A restore reaches the last log backup.", ja: "最後のログ バックアップの時点まで復元できる。"}
+in-guests: {en: inside the guests, ja: ゲスト OS 内で取得}
+in-guests.proposed: {en: "A required restore cannot rely on a backup from the hosts.", ja: "ホスト側からのバックアップでは、必要な復元を保証できない。"}
+in-guests.machine_backup: {en: "The backup product needs an agent for each system and application.", ja: "各 OS とアプリケーションに対応するエージェントが必要である。"}
+in-guests.shared_data_backup: {en: "The backup product needs an agent that supports clusters.", ja: "クラスターに対応するエージェントが必要である。"}

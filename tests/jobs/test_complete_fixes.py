@@ -224,7 +224,8 @@ def directory(loss, *others, **answers):
     ],
 )
 def test_a_tight_rpo_of_the_directory_gets_change_notification(loss, other):
-    numbered, fixes = first_decision(assess(design := directory(loss, other)))
+    design = directory(loss, other, directory={"change_notification": False})
+    numbered, fixes = first_decision(assess(design))
     assert changed(fixes[0]) == {"directory.change_notification": "yes"}
     fixed = after(design, numbered.id, "cure")
     assert fixed.status == "met"

@@ -1,11 +1,11 @@
-"""The settings that complete a design: cluster and storage, networks, Hyper-V Replica, upgrade."""
+"""The settings that complete a design: cluster and storage, networks, replication, upgrade."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
 
-from documents.chapters.configuration import networks, platform, setting_rows, upgrade
+from documents.chapters.configuration import guest_jobs, networks, platform, setting_rows, upgrade
 from documents.chapters.configuration.setting_rows import Cells, Row
 from documents.writing.context import Context
 from documents.writing.outline import Section
@@ -64,6 +64,7 @@ SECTIONS = (
     ),
     Section("networks", networks.host_networks_section, lambda context: context.sites),
     Section("replica", _hyper_v_replica_settings_table, _workloads_using_hyper_v_replica),
+    Section("guest-jobs", guest_jobs.guest_jobs_section, guest_jobs.has_guest_jobs),
     Section(
         "upgrade",
         upgrade.support_and_upgrade_section,

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from knowledge.estate.assessment.order_notes import Note
-from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, IN_GUESTS, MINUTE_S, RESTORE_RATE
+from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, MINUTE_S, RESTORE_RATE
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.capacity.backup_store import (
@@ -92,10 +92,6 @@ def _store_size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         yield _backup_note("longer", HISTORY, names="\n".join(names), days=days)
     if backup.left_out:
         yield _backup_note("left-out", names="\n".join(sorted(backup.left_out)))
-    if backup.method == IN_GUESTS:
-        yield _backup_note("in-guests")
-    elif backup.shared_in_guests:
-        yield _backup_note("shared-in-guests", names="\n".join(backup.shared_in_guests))
     yield _backup_note("apart", "one-backup-is-out-of-reach")
 
 
@@ -114,8 +110,10 @@ def _log_backup_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     product needs, log shipping, and the speed of log replay.
     """
     alike: dict[_LogSchedule, list[str]] = {}
-    shipping = []
-    for name, logs in sorted(blueprint.sites[site].backup.logs.items()):
+    backup, shipping = blueprint.sites[site].backup, []
+    for name, logs in sorted(backup.logs.items()):
+        if logs.is_proposed and backup.store is None:
+            continue  # they only feed log shipping
         workload = blueprint.workloads[name]
         if logs.interval_s:
             key = _LogSchedule(

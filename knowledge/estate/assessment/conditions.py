@@ -262,7 +262,7 @@ def _conditions_on_unsized_storage(
     """
     unchecked = {skipped.subject for skipped in skipped_checks if skipped.check == Measure.DISK}
     for site in blueprint.sites:
-        is_needed = any(vm.size.disk for vm in blueprint.machines_at(site))
+        is_needed = any(vm.size.least_disk_gb for vm in blueprint.machines_at(site))
         is_pool = any(cluster.storage.kind == "s2d" for cluster in blueprint.clusters_at(site))
         if (
             site in unchecked

@@ -26,8 +26,15 @@ class Size:
     iops_kind: str = ""
     shared: float = 0
     direct: float = 0
+    used: float = 0
+    """The GB in use on disks whose size is not known."""
+
+    @property
+    def least_disk_gb(self) -> float:
+        """The GB of the machine's disks; without their size, the used space or 0."""
+        return self.disk or self.used
 
     @property
     def gb_on_host_volumes(self) -> float:
         """The GB planned for the machine's disks on the hosts' volumes; 0 if unstated."""
-        return (self.stored or self.disk or 0) - self.direct
+        return (self.stored or self.disk or self.used) - self.direct

@@ -177,6 +177,20 @@ class OffsiteCopy:
 
 
 @dataclass(frozen=True, slots=True)
+class Schedule:
+    """How often a product sends its changes, in seconds.
+
+    The ``origin`` is given, proposed for what is still to be set up, or assumed for what runs
+    today. An assumed interval is a condition of the result if ``needed_by`` names the question of
+    an RPO that relies on it.
+    """
+
+    interval_s: int
+    origin: Origin
+    needed_by: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Requirement:
     """An event that a workload has to survive, with limits in seconds."""
 
@@ -231,6 +245,10 @@ class Workload:
     usb_device: bool = False
     notifies_other_sites: bool = False
     """Whether these domain controllers use change notification on their site links."""
+    log_shipping: Schedule | None = None
+    """The schedule of the backup and copy jobs; None without log shipping, or if nobody knows."""
+    site_link: Schedule | None = None
+    """The schedule of these domain controllers' site links; None if all are at one site."""
 
     @property
     def has_third_party_cluster_software(self) -> bool:

@@ -126,7 +126,7 @@ def _count_long_term_full_backups(days: int) -> int:
 
 
 def _disk_mb_with_growth(blueprint: Blueprint, workload: Workload) -> float:
-    disks_gb = sum(vm.size.disk or 0 for vm in workload.stated_members)
+    disks_gb = sum(vm.size.least_disk_gb for vm in workload.stated_members)
     return disks_gb * MB_PER_GB * _growth_factor(blueprint, workload)
 
 

@@ -14,7 +14,7 @@ BULK = "bulk-data-goes-on-hard-disks"
 def has_enough_bulk_data_for_hard_disks(blueprint: Blueprint, site: str) -> bool:
     """Return whether a site's machines and received copies hold enough bulk data for hard disks."""
     machines = [*blueprint.machines_at(site)]
-    if sum(vm.size.disk or 0 for vm in machines) < figure(BULK, "disk_gb"):
+    if sum(vm.size.least_disk_gb for vm in machines) < figure(BULK, "disk_gb"):
         return False
     return 100 * bulk_data_share(blueprint, machines) >= figure(BULK, "percent")
 
@@ -33,9 +33,9 @@ def bulk_data_share(blueprint: Blueprint, machines: Iterable[Machine]) -> float:
     """Return the share of the machines' disk space that holds bulk data, from 0 to 1."""
     disks = bulk = 0.0
     for vm in machines:
-        disks += vm.size.disk or 0
+        disks += vm.size.least_disk_gb
         if _holds_bulk_data(blueprint, vm):
-            bulk += vm.size.disk or 0
+            bulk += vm.size.least_disk_gb
     return bulk / disks if disks else 0
 
 
@@ -46,7 +46,7 @@ def _holds_bulk_data(blueprint: Blueprint, machine: Machine) -> bool:
     """
     if blueprint.workloads[machine.workload].product == "file-server":
         return True
-    disk, memory = machine.size.disk, machine.size.memory
+    disk, memory = machine.size.least_disk_gb, machine.size.memory
     if not (disk and memory) or _is_database(blueprint, machine):
         return False
     return disk >= memory * figure(BULK, "disk_per_memory")

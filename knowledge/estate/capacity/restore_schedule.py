@@ -104,7 +104,7 @@ def schedule_restores(blueprint: Blueprint, needed: Mapping[str, Sequence[str]])
         for _, equals in groupby(sorted(sorted(names), key=rank), rank):
             batch = [blueprint.workloads[name] for name in equals]
             for workload in batch:
-                size_mb += sum(vm.size.disk or 0 for vm in workload.stated_members) * MB_PER_GB
+                size_mb += sum(vm.size.least_disk_gb for vm in workload.stated_members) * MB_PER_GB
                 missing += _missing_size_answers(blueprint, workload)
             shortest, _ = restore_seconds_range(size_mb, growth, backup.restore_mb_s, backup.lead_s)
             _, longest = restore_seconds_range(

@@ -63,7 +63,7 @@ def _daily_change_estimator(blueprint: Blueprint, name: str) -> Callable[[Machin
     if copy and (stated := copy.changed_gb) is not None:
         return lambda _: stated * GIB
     percent = blueprint.clusters[workload.cluster].changed_percent or figure(RANGE, "most_percent")
-    return lambda vm: round((vm.size.disk or 0) * GIB) * percent // PERCENT
+    return lambda vm: round(vm.size.least_disk_gb * GIB) * percent // PERCENT
 
 
 def vms_moved_with_disks_for_maintenance(blueprint: Blueprint, cluster: Cluster) -> list[Machine]:

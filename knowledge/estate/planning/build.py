@@ -59,6 +59,7 @@ from knowledge.estate.planning.stated.owned_facts import (
 )
 from knowledge.estate.planning.stated.pool_volumes import with_new_pool_volumes_planned
 from knowledge.estate.planning.stated.requirements import stated_requirements
+from knowledge.estate.planning.stated.schedules import with_replication_schedules
 from knowledge.estate.planning.stated.tested_times import without_outdated_times
 from knowledge.estate.planning.workloads import build_workload
 from knowledge.reasoning.advisor import once_about
@@ -119,6 +120,7 @@ def blueprint_of(advice: Advice) -> Blueprint:
             advice,
         )
         built = with_purchase_terms_and_host_editions(placed, advice)
+        built = with_replication_schedules(built, advice)
         built = with_offsite_backups(with_backup_stores_and_log_backups(built, advice), advice)
         built = with_infrastructure_parts(built, advice)
         built = with_new_pool_volumes_planned(built, advice.design)

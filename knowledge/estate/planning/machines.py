@@ -159,7 +159,9 @@ def _listed_machine_size(listed: ListedMachine, usual: Size, *, expanding: bool)
     """Return a VM's size from the inventory; missing figures come from its workload."""
     if listed.processors is None and listed.load_percent:
         listed = replace(listed, processors=usual.processors)
-    disk = usual.disk if listed.disk_gb is None else listed.disk_gb
+    disk, used = listed.disk_gb, listed.used_gb or 0
+    if disk is None and usual.disk is not None:
+        disk = max(usual.disk, used)
     expanding = expanding and _FULL_SIZE.isdisjoint(listed.obstacles)
     return Size(
         usual.memory if listed.memory_gb is None else listed.memory_gb,
@@ -169,6 +171,7 @@ def _listed_machine_size(listed: ListedMachine, usual: Size, *, expanding: bool)
         stored=disk_gb_from_used_space_if_smaller(listed, disk) if expanding else None,
         iops=None if listed.power else listed.iops,
         iops_kind=listed.iops_kind,
+        used=0 if disk else used,
     )
 
 
@@ -296,6 +299,9 @@ def _needs_partner_among_members(reader: Reader) -> bool:
 def _largest_size_per_resource(machines: Sequence[Machine]) -> Size:
     sizes = [machine.size for machine in machines]
     disk = max((size.disk for size in sizes if size.disk is not None), default=None)
+    used = max(size.used for size in sizes)
+    if disk is not None:
+        disk, used = max(disk, used), 0
     stored = max(size.gb_on_host_volumes for size in sizes)
     return Size(
         max((size.memory for size in sizes if size.memory is not None), default=None),
@@ -303,4 +309,5 @@ def _largest_size_per_resource(machines: Sequence[Machine]) -> Size:
         disk,
         load=max((size.load for size in sizes if size.load is not None), default=None),
         stored=stored if stored < (disk or 0) else None,
+        used=used,
     )

@@ -69,6 +69,8 @@ def _may_exceed_azure_disk_limits(reader: Reader) -> bool:
     Only the total size of a VM's disks is known, and the obstacles that an inventory noted.
     """
     listed = reader.advice.design.workload(reader.name).machines
-    largest = max([reader.stated_number("disk_gb") or 0, *(vm.disk_gb or 0 for vm in listed)])
+    largest = max(
+        [reader.stated_number("disk_gb") or 0, *(vm.disk_gb or vm.used_gb or 0 for vm in listed)]
+    )
     special = any({"raw-disk", "shared-disk"}.intersection(vm.obstacles) for vm in listed)
     return special or largest > figure("site-recovery-disk-limits", "disk_tb") * _GB_PER_TB

@@ -26,6 +26,7 @@ def with_shared_disks_counted_once(
     if storage == "s2d":  # every node has drives of its own
         return list(nodes)
     system = figure(NODE_SIZE, "disk_gb")
+    nodes = _with_used_space_counted_once(nodes, system)
     lists_own_disks_only = storage not in _FILES or any(
         "shared-disk" in vm.obstacles for vm in inventory
     )
@@ -44,6 +45,17 @@ def with_shared_disks_counted_once(
     for vm in repeating:
         sizes[vm.number] = replace(vm.size, disk=vm.size.disk and vm.size.disk - shared)
     return [replace(vm, size=sizes.get(vm.number, vm.size)) for vm in nodes]
+
+
+def _with_used_space_counted_once(nodes: Sequence[Machine], system_gb: int) -> list[Machine]:
+    """Limit the used space of all but the fullest node, since each may report the shared data."""
+    fullest = max(nodes, key=lambda vm: vm.size.least_disk_gb)
+    return [
+        replace(vm, size=replace(vm.size, used=system_gb))
+        if vm is not fullest and vm.size.used > system_gb
+        else vm
+        for vm in nodes
+    ]
 
 
 def with_shared_disks_marked_if_on_other_array(workload: Workload, cluster: Cluster) -> Workload:

@@ -269,7 +269,10 @@ def are_twin_sites(design: Design, first: str, second: str) -> bool:
         workloads = Counter(
             (
                 frozenset(item for item in workload.answers.items() if item[0] != "site"),
-                tuple((vm.processors, vm.memory_gb, vm.disk_gb) for vm in workload.machines),
+                tuple(
+                    (vm.processors, vm.memory_gb, vm.disk_gb or vm.used_gb)
+                    for vm in workload.machines
+                ),
             )
             for workload in design.workloads_at(name)
         )

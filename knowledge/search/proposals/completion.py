@@ -41,6 +41,7 @@ from knowledge.search.proposals.answers.outside_cluster import (
     without_outside_devices,
 )
 from knowledge.search.proposals.answers.shared_disks import propose_guest_cluster_disks
+from knowledge.search.proposals.answers.site_links import propose_change_notification
 from knowledge.search.proposals.answers.site_loss import (
     with_database_copies_for_proposed_deployments,
 )
@@ -121,14 +122,19 @@ def _added_controller_sites(advice: Advice) -> set[str]:
 
 
 def _with_safeguards(design: Design, advice: Advice | None) -> Design:
-    """Return the design with the controllers, devices, encryption and off-site backups it lacks."""
+    """Return the design with the controllers, devices, settings and off-site backups it lacks."""
     if advice is None:
         return with_proposed_answers(design, propose_encryption(design, blueprint=None))
     thirds = sorted(third_sites_needing_a_controller(advice))
     design = with_proposed_answers(
         design, {f"site:{site}": {LOCAL_CONTROLLER: "add"} for site in thirds}
     )
-    for propose in (propose_outside_controllers, propose_witness_devices, propose_encryption):
+    for propose in (
+        propose_outside_controllers,
+        propose_witness_devices,
+        propose_encryption,
+        propose_change_notification,
+    ):
         design = with_proposed_answers(design, propose(design, blueprint_of(advice)))
     return with_proposed_answers(design, propose_offsite_backups(advice))
 

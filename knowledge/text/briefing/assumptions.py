@@ -12,20 +12,29 @@ from knowledge.briefing.assumptions import (
     Premise,
     TypicalSizes,
 )
+from knowledge.estate.blueprint.backup import METHOD
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import first_existing_phrase, phrase
-from knowledge.text.estate.machine_sets import join_names_with_and, vm_count_text
+from knowledge.text.estate.machine_sets import (
+    display_name_for_subjects,
+    join_names_with_and,
+    vm_count_text,
+)
 from knowledge.text.estate.systems import product_or_server_kind_name
 from knowledge.text.explanation import answer_text
+from knowledge.text.sentences import join_sentences
 
 
 def assumption_text(blueprint: Blueprint, assumption: Assumption, language: str) -> str:
     """Return what is assumed, without naming the sites or systems concerned."""
     statement = assumption.statement
     if isinstance(statement, Default):
-        return _assumed_default_sentence(blueprint, assumption, statement, language)
+        sentence = _assumed_default_sentence(blueprint, assumption, statement, language)
+        if statement.question == METHOD:
+            return _with_guest_backups_excepted(blueprint, assumption, sentence, language)
+        return sentence
     if isinstance(statement, GuessedProduct):
         product = _first_workload_product_name(blueprint, assumption, language)
         vms = vm_count_text(statement.machines, language)
@@ -68,6 +77,18 @@ def _assumed_default_sentence(
     endings = (f"{question.id}.{word}", question.id, f"{family}.{word}", "other")
     keys = (f"rationale.assumed.{ending}" for ending in endings)
     return first_existing_phrase(keys, language, value=answer, label=question.label[language])
+
+
+def _with_guest_backups_excepted(
+    blueprint: Blueprint, assumption: Assumption, sentence: str, language: str
+) -> str:
+    backups = (blueprint.sites[site].backup for site in assumption.names)
+    names = [name for backup in backups for name in backup.shared_in_guests]
+    if not names:
+        return sentence
+    whom = display_name_for_subjects(blueprint, names, language)
+    exception = phrase("rationale.assumed.shared-in-guests", language, whom=whom)
+    return join_sentences((sentence, exception), language)
 
 
 def _first_workload_product_name(

@@ -152,7 +152,7 @@
     - {id: site-link-interval, section: Determining the Interval}
   strength: optional
   certainty: stated
-  values: {default_s: 10800}
+  values: {default_s: 10800, shortest_s: 900}
   checked: 2026-12-31
 
 - id: notified-directory-lags-up-to-a-minute
@@ -172,19 +172,20 @@
   checked: 2027-01-01
 - id: scheduled-copy-lags-a-quarter-hour
   en: >-
-    Plan for a copy that is sent on a schedule, such as shipped logs or a directory at another site, to be 1 to 15
-    minutes behind.
-  ja: ログ配布やサイト間のディレクトリ複製など、定期的に転送する複製には 1～15 分の遅れを見込む。
+    Plan for Active Directory at another site to be up to one interval of the site link behind: 1 to 15 minutes at the
+    shortest interval, which we choose for a new site link.
+  ja: ほかのサイトの Active Directory には、最大でサイト リンクのレプリケーション間隔と同じ遅れを見込む。新規のサイト リンクは最短の間隔とし、1～15 分の遅れを見込む。
   sources:
-    - {id: about-log-shipping, section: Log Shipping Overview}
+    - {id: site-link-interval, section: Determining the Interval}
   strength: recommended
   certainty: judgement
   reasoning:
     en: >-
-      This presumes that the schedule is set accordingly; default schedules can be much longer.
-    ja: 転送間隔をこの範囲に収まるように設定することが前提である。既定の間隔はこれより大幅に長いことがある。
+      Microsoft prefers low latency, at the cost of more WAN traffic. The range presumes a direct site link whose
+      schedule allows replication all day.
+    ja: Microsoft は、回線の通信量は増えるものの、遅れは小さい方が望ましいとしている。この範囲は、サイト間を直接結ぶサイト リンクで、終日レプリケーションを許可することが前提である。
   values: {shortest_s: 60, longest_s: 900}
-  checked: 2026-12-25
+  checked: 2027-01-01
 - id: shipped-logs-lag-by-their-interval
   en: Plan for log shipping to lose one to two intervals of the log backups.
   ja: ログ配布では、ログ バックアップの間隔と同じ長さから、その倍までのデータ損失を見込む。

@@ -185,7 +185,11 @@ PREREQUISITES = (
         "site_recovery_limits_are_confirmed",
         when(offsite_azure=YES),
         then=About("second_copy", SITE_RECOVERY).task("confirm-site-recovery-limits"),
-        cites=("site-recovery-has-further-limits", "site-recovery-has-newer-limits"),
+        cites=(
+            "site-recovery-has-further-limits",
+            "site-recovery-has-newer-limits",
+            "site-recovery-limits-the-churn",
+        ),
     ),
     rule(
         "site_recovery_needs_access",

@@ -55,8 +55,21 @@
     - {id: site-recovery-hyper-v-matrix, section: Supported scenarios; Azure Storage; Azure VM requirements}
   strength: required
   certainty: unconfirmed
-  values: {megabytes: 54}
   checked: 2026-12-25
+
+- id: site-recovery-limits-the-churn
+  en: >-
+    Azure Site Recovery takes an average of up to 20 MB/s, or 1,684 GB a day, of changes from a Hyper-V VM. That needs
+    premium storage and writes of 16 KB or more. With writes of 8 KB, the limit is 421 GB a day, or 168 GB on standard
+    storage.
+  ja: >-
+    Azure Site Recovery で処理できる変更量は、Hyper-V の仮想マシンあたり平均 20 MB/秒 (1 日 1,684 GB) までである。これには、Premium ストレージと 16 KB 以上の書き込みサイズが必要である。書き込みサイズが 8 KB の場合は 1 日 421 GB、Standard ストレージでは 168 GB までである。
+  sources:
+    - {id: site-recovery-deployment-planner, section: Azure Site Recovery limits}
+  strength: required
+  certainty: stated
+  values: {megabytes: 20, daily_gb: 1684}
+  checked: 2027-01-01
 
 - id: site-recovery-needs-access
   en: >-

@@ -370,8 +370,8 @@ task.keep-write-order-across-disks:
   ja: アプリケーションがデータとログを別々の仮想ハード ディスクに保存する場合は、`Enable-VMReplication` に `EnableWriteOrderPreservationAcrossDisks` パラメーターを指定して、レプリケーションを有効にする。
 task.confirm-site-recovery-limits:
   name: {en: Check the limits of Azure Site Recovery, ja: Azure Site Recovery の制限事項の確認}
-  en: Confirm that the hosts use no HTTPS proxy, and that the VMs need no 4Kn disks, or NIC teaming or SMB 3 storage in the guest. Check the releases of hosts and guests, the disks and the names against the current support matrix. Copies of its editions of 2026 also rule out Azure Backup on the hosts, Secure Boot, and changes of more than 54 MB/s per VM.
-  ja: ホストで HTTPS プロキシを使用しないこと、仮想マシンが 4Kn ディスク、ゲスト内の NIC チーミングや SMB 3 ストレージを必要としないことを確認する。ホストとゲスト OS のバージョン、ディスク、仮想マシン名は、最新のサポート マトリックスで確認する。2026 年版の写しでは、ホストでの Azure Backup の併用、セキュア ブート、仮想マシンあたり 54 MB/秒を超える変更も対象外とされている。
+  en: Confirm that the hosts use no HTTPS proxy, and that the VMs need no 4Kn disks, or NIC teaming or SMB 3 storage in the guest. Check the releases of hosts and guests, the disks and the names against the current support matrix. Copies of its editions of 2026 also rule out Azure Backup on the hosts and Secure Boot. Measure the changes with the Deployment Planner, since a VM with more than 168 GB a day needs premium storage.
+  ja: ホストで HTTPS プロキシを使用しないこと、仮想マシンが 4Kn ディスク、ゲスト内の NIC チーミングや SMB 3 ストレージを必要としないことを確認する。ホストとゲスト OS のバージョン、ディスク、仮想マシン名は、最新のサポート マトリックスで確認する。2026 年版の写しでは、ホストでの Azure Backup の併用とセキュア ブートも対象外とされている。変更量が 1 日 168 GB を超える仮想マシンには Premium ストレージが必要なため、Deployment Planner で測定する。
 task.plan-site-recovery-access:
   name: {en: Plan the access to Azure and after a failover, ja: Azure への通信とフェールオーバー後の接続の準備}
   en: Allow the hosts, and VMM if it is used, to reach the URLs of Azure Site Recovery on port 443. In Windows guests, allow Remote Desktop and set the SAN policy to OnlineAll before any failover.

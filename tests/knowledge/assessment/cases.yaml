@@ -373,7 +373,7 @@ Azure against no loss:
   rows: [APP site-loss rpo not-met]
   sound: {APP: {disaster: {loss: 15 min}}}
 a thin line to Azure:
-  design: {A: *azure, APP: {<<: *in_azure, second_copy: {changed_gb: 2000}, disaster: {loss: 15 min}}}
+  design: {A: *azure, APP: {<<: *in_azure, second_copy: {changed_gb: 1500}, disaster: {loss: 15 min}}}
   rows: [APP site-loss rpo not-met, A * bandwidth not-met]
   sound: {A: {offsite: {azure_mbps: 1000}}}
 33 TB for Azure may be one disk:

@@ -71,7 +71,7 @@ def test_the_server_that_restores_the_logs_is_no_member(group):
     assert outage(result, Event.HOST).achieved == TAKEOVER
     disaster = outage(result, Event.SITE)
     assert (disaster.achieved, disaster.reason) == (BY_HAND, "manual-switch")
-    assert loss(result, Event.SITE).achieved == (60, 900)
+    assert loss(result, Event.SITE).achieved == (900, 1800)  # one to two intervals of 15 min
     assert {"prepare-log-shipping", "copy-sql-logins-and-jobs"} <= notes(result)
     assert ("ship-logs-from-every-replica" in notes(result)) == (group == "deployment: ag")
     assert sql_cores(result) == 4  # one primary; Software Assurance covers both passive servers

@@ -276,9 +276,9 @@ def test_a_replica_on_older_hosts_is_supported_with_a_condition(target, level):
     assert method_of(parts, "APP", Event.SITE, "hyper-v-replica").vendor_support.level == level
 
 
-@pytest.mark.parametrize(("changed_gb", "statuses"), [(2200, ["at-risk"]), (2100, [])])
-def test_site_recovery_takes_54_mb_a_second(changed_gb, statuses):
-    """In 12 hours, 2,200 GB are 54.7 MB/s and 2,100 GB are 52.2."""
+@pytest.mark.parametrize(("changed_gb", "statuses"), [(850, ["at-risk"]), (840, [])])
+def test_site_recovery_takes_20_mb_a_second(changed_gb, statuses):
+    """In 12 hours, that is half of Microsoft's 1,684 GB a day: 842 GB."""
     copy = {"changed_gb": changed_gb, "busy_hours": 12}
     site = {"offsite": {"azure": "yes", "azure_mbps": 10000}}
     advice = advised({"A": site, "APP": {"survive": {"site": "yes"}, "second_copy": copy}})

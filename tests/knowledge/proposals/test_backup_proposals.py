@@ -172,7 +172,7 @@ def test_a_stated_line_to_azure_is_judged(offsite, status):
 def test_a_new_backup_of_sharepoint_is_made_inside_the_guests(site, status):
     result = judged("sharepoint", {"HQ": site})
     assert rows_of(result, "corruption", "rto")["Portal"].status == status
-    assert ("backups are made inside the guests" in report(result, "en")) == (not site)
+    assert ("| Backup of the VMs | Inside the guests |" in report(result, "en")) == (not site)
 
 
 @pytest.mark.sweep
@@ -181,7 +181,9 @@ def test_only_the_shared_data_of_a_guest_cluster_is_backed_up_inside():
     result = judged("sharepoint", {"Portal": {"product": "sql-server", **cluster}})
     assert rows_of(result, "corruption", "rto")["Portal"].status == "met"
     assert result.assessment.blueprint.sites["HQ"].backup.method == "from-host"
-    assert "shared data of Portal is backed up inside" in report(result, "en")
+    text = report(result, "en")
+    assert "| Backup of the shared data | Portal: inside the guests |" in text
+    assert "from the hosts. The exception is the shared data of Portal" in text
 
 
 @pytest.mark.parametrize(("limit", "status"), [("4 h", "met"), ("30 min", "at-risk")])

@@ -69,6 +69,7 @@
   covers:
     - site-recovery-has-further-limits
     - site-recovery-has-newer-limits
+    - site-recovery-limits-the-churn
     - site-recovery-needs-access
     - site-recovery-registers-every-node
     - site-recovery-needs-a-vmm-cloud

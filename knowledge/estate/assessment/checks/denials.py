@@ -183,7 +183,7 @@ def _workloads_exceeding_replicated_volumes(blueprint: Blueprint) -> Iterator[tu
         ]
         disks = [
             (
-                vm.size.disk or 0,
+                vm.size.least_disk_gb,
                 grown_size_percent(blueprint, blueprint.clusters[vm.cluster], vm.workload),
             )
             for workload in relying

@@ -50,7 +50,6 @@ from knowledge.estate.planning.machines import DHCP_PAIR
 from knowledge.guidance import applies_to_host, figure, guidance
 from knowledge.rules import applies_to
 from knowledge.tables.least_members import PAIR, is_pair
-from knowledge.tables.storage_space import GIB
 from knowledge.tables.windows_releases import support_period_of_release
 
 _OLDEST = "oldest-supported-guest"
@@ -67,7 +66,7 @@ _ONE_VOLUME = "storage-replica-standard-from-2019"
 _NO_VOLUME = "storage-replica-2016-datacenter"
 _LIKE_WITH_LIKE = "storage-replica-joins-like-with-like"
 _SKYPE_GUESTS = "skype-newest-listed-guest"
-_CHURN = "site-recovery-has-newer-limits"
+_CHURN = "site-recovery-limits-the-churn"
 _FITS_A_HOST = "machine-fits-a-host"
 _MEMORY_LIMITS = (
     "machine-memory-2008r2",
@@ -374,7 +373,7 @@ def _storage_replica_edition_faults(blueprint: Blueprint, cluster: Cluster) -> I
         return
     whole_cluster = cluster.storage.is_replicated_by_hosts
     disks = [
-        (vm.size.disk or 0) * grown_size_percent(blueprint, cluster, vm.workload) / 100
+        vm.size.least_disk_gb * grown_size_percent(blueprint, cluster, vm.workload) / 100
         for vm in blueprint.machines_on(cluster.name)
         if whole_cluster or _copy_needs_datacenter(blueprint.workloads[vm.workload])
     ]
@@ -404,10 +403,16 @@ def _storage_replica_cluster_to_standalone_faults(
 def _azure_change_rate_faults(workload: Workload) -> Iterator[_Fault]:
     """Yield a fault if a VM's stated change rate exceeds the limit of Azure Site Recovery."""
     copy = workload.offsite
-    if copy is None or not copy.is_in_azure or copy.changed_gb is None:
+    if copy is None or not copy.is_in_azure:
         return
-    rate = ceil(copy.changed_gb * GIB / 10**6 / ((copy.busy_hours or 24) * 3600))
-    if rate > (limit := figure(_CHURN, "megabytes")):
+    changed_gb: float | None = copy.changed_gb
+    if changed_gb is None:
+        largest_gb = max(vm.size.least_disk_gb for vm in workload.machines)
+        changed_gb = largest_gb * (copy.changed_percent or 0) / 100
+    limit = figure(_CHURN, "megabytes")
+    allowed_gb = figure(_CHURN, "daily_gb") * (copy.busy_hours or 24) / 24
+    if changed_gb > allowed_gb:
+        rate = ceil(limit * changed_gb / allowed_gb)
         yield _limit_exceeded_fault(
             "changes-too-fast-for-azure", _CHURN, rate, limit, Status.AT_RISK
         )

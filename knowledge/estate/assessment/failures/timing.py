@@ -11,6 +11,7 @@ from knowledge.estate.assessment.causes import BY_COPY, BY_HOST_CLUSTER, Mechani
 from knowledge.estate.assessment.checks.offsite import OFFSITE_WAYS
 from knowledge.estate.assessment.failures.recovery_work import StartupWork
 from knowledge.estate.assessment.failures.situation import IN_GUEST, PLACES
+from knowledge.estate.blueprint.backup import MINUTE_S
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     Cluster,
@@ -24,14 +25,14 @@ from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.planning.guest_groups import is_group_on_linux
 from knowledge.guidance import figure
-from knowledge.tables.log_backups import ships_logs
+from knowledge.tables.log_backups import SHIPPING_LAG, log_backup_record_id, ships_logs
 
 TAKEOVER = "guest-failover-within-a-minute"
 _RESTART = "restart-within-five-minutes"
 _MANUAL = "manual-failover-within-an-hour"
 _STREAM = "continuous-copy-lags-minutes"
 _SCHEDULE = "scheduled-copy-lags-a-quarter-hour"
-_NOTIFIED = "notified-directory-lags-up-to-a-minute"
+NOTIFIED = "notified-directory-lags-up-to-a-minute"
 _FILES = "file-copies-lag-up-to-a-day"
 _LOCAL = "local-copy-lags-up-to-a-minute"
 _UNPUBLISHED = "unknown-product-takes-over-within-two-minutes"
@@ -193,7 +194,7 @@ def estimate_data_loss(
         return (
             _data_loss_when_member_takes_over(workload)
             if peer_on_site
-            else _time_range_from_record(_lag_record_for_product(workload))
+            else _lag_of_product(workload)
         )
     if mechanism not in BY_HOST_CLUSTER and workload.guest_layer == "application":
         return _data_loss_when_member_takes_over(workload)
@@ -233,10 +234,10 @@ def _data_loss_of_copy(workload: Workload, copy: Copy, link: Replication | None)
 def _asynchronous_copy_lag(workload: Workload, copy: Copy) -> TimeEstimate:
     """Return how far an asynchronous copy is behind when its link keeps up with the changes."""
     kind, intervals = copy.kind_entry, (copy.interval_s, 2 * copy.interval_s)
-    if copy.interval_s and ships_logs(copy.kind, deployment=workload.deployment):
-        return TimeEstimate(intervals, "shipped-logs-lag-by-their-interval")
+    if ships_logs(copy.kind, deployment=workload.deployment):
+        return _lag_of_log_shipping(workload)
     if kind.lag is Lag.PRODUCT:
-        return _time_range_from_record(_lag_record_for_product(workload))
+        return _lag_of_product(workload)
     if kind.lag_record is None:
         raise ValueError(f"a copy by {copy.kind} has no lag on hosts of the design")
     if kind.lag is Lag.INTERVALS:
@@ -244,16 +245,27 @@ def _asynchronous_copy_lag(workload: Workload, copy: Copy) -> TimeEstimate:
     return _time_range_from_record(kind.lag_record)
 
 
-def _lag_record_for_product(workload: Workload) -> str:
-    """Return the record that says how far a product's built-in replication lags behind."""
-    if workload.has_third_party_cluster_software:
-        return _STREAM
-    if workload.product == "file-server":
-        return _FILES
+def _lag_of_log_shipping(workload: Workload) -> TimeEstimate:
+    """Return one to two intervals; without a schedule, of any interval that we would plan."""
+    if workload.log_shipping:
+        least = most = workload.log_shipping.interval_s
+    else:
+        record = log_backup_record_id(workload.product)
+        least = figure(record, "shortest_minutes") * MINUTE_S
+        most = figure(record, "usual_minutes") * MINUTE_S
+    return TimeEstimate((least, 2 * most), SHIPPING_LAG)
+
+
+def _lag_of_product(workload: Workload) -> TimeEstimate:
+    """Return how far a product's built-in replication lags behind."""
+    if workload.product != CONTROLLER:
+        is_dfs = workload.product == "file-server" and not workload.has_third_party_cluster_software
+        return _time_range_from_record(_FILES if is_dfs else _STREAM)
     if workload.notifies_other_sites:
-        return _NOTIFIED
-    scheduled = workload.deployment == "log-shipping" or workload.product == CONTROLLER
-    return _SCHEDULE if scheduled else _STREAM
+        return _time_range_from_record(NOTIFIED)
+    least, most = _time_range_from_record(_SCHEDULE).seconds
+    link = workload.site_link
+    return TimeEstimate((least, link.interval_s if link else most), _SCHEDULE)
 
 
 def _time_range_from_record(record: str) -> TimeEstimate:

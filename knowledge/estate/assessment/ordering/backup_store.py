@@ -100,7 +100,7 @@ def offsite_backup_items(blueprint: Blueprint, site: str) -> Iterator[Item]:
 def terabytes_with_growth(blueprint: Blueprint, machines: Iterable[Machine]) -> int:
     """Return the whole TB that hold the disks of some VMs once, and at least 1."""
     disks = (
-        (vm.size.disk or 0) * GIB * (100 + blueprint.clusters[vm.cluster].growth_percent) / 100
+        vm.size.least_disk_gb * GIB * (100 + blueprint.clusters[vm.cluster].growth_percent) / 100
         for vm in machines
     )
     return max(1, ceil(sum(disks) / TB))

@@ -30,7 +30,7 @@ from knowledge.estate.blueprint.backup import (
     Backup,
     LogBackup,
 )
-from knowledge.estate.blueprint.model import CONTROLLER, AnswerKey, Blueprint, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, AnswerKey, Blueprint, Origin, Workload
 from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.backup_store import HISTORY, PROPOSAL, restore_rate_with_margin
 from knowledge.estate.capacity.restore_limits import (
@@ -55,7 +55,7 @@ _Answers = Mapping[str, Answer]
 def with_backup_stores_and_log_backups(blueprint: Blueprint, advice: Advice) -> Blueprint:
     """Return the blueprint with its log backups, backup stores and their figures."""
     blueprint = _with_site_backups_replaced(
-        blueprint, _site_backups_with_stated_log_intervals(blueprint)
+        blueprint, _site_backups_with_guest_jobs(blueprint, advice)
     )
     workloads = blueprint.workloads.values()
     if not any(any(requirements_relying_on_backup(blueprint, workload)) for workload in workloads):
@@ -91,7 +91,6 @@ def with_backup_stores_and_log_backups(blueprint: Blueprint, advice: Advice) -> 
             backup,
             store=state,
             capped=tuple(own.name for own in here if _is_retention_capped(advice, own)),
-            shared_in_guests=tuple(own.name for own in here if _backs_up_shared_data(advice, own)),
         )
         backups[site] = backup_with_network_traffic(backup, blueprint, site, answers[site])
     return _with_site_backups_replaced(blueprint, backups)
@@ -107,8 +106,9 @@ def _is_retention_capped(advice: Advice, workload: Workload) -> bool:
 
 
 def _backs_up_shared_data(advice: Advice, workload: Workload) -> bool:
-    method = resolved_answers_of(advice).workloads[workload.name][SHARED_METHOD].value
-    return workload.guest_layer == "guest-cluster" and method == IN_GUESTS
+    if workload.guest_layer != "guest-cluster":
+        return False
+    return resolved_answers_of(advice).workloads[workload.name][SHARED_METHOD].value == IN_GUESTS
 
 
 def backup_store_ownership(answers: _Answers) -> Ownership | None:
@@ -134,15 +134,30 @@ def _with_site_backups_replaced(blueprint: Blueprint, backups: Mapping[str, Back
     return replace(blueprint, sites={**blueprint.sites, **sites})
 
 
-def _site_backups_with_stated_log_intervals(blueprint: Blueprint) -> dict[str, Backup]:
-    """Return the backups of the sites at which a database has an answer on its log backups."""
-    logs: dict[str, dict[str, LogBackup]] = {}
-    for name, workload in blueprint.workloads.items():
-        answer = blueprint.entities[name].answers.get(LOG_INTERVAL, BLANKS[0])
-        if answer not in BLANKS and has_trait(workload.product, Trait.TRANSACTION_LOG):
-            minutes = stated_number_or_none(answer)
-            logs.setdefault(workload.site, {})[name] = LogBackup(minutes and minutes * MINUTE_S)
-    return {site: replace(blueprint.sites[site].backup, logs=logs[site]) for site in logs}
+def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[str, Backup]:
+    """Return the backups of the sites whose guests back up their own logs or shared data."""
+    backups = {}
+    for site, names in blueprint.workloads_by_site.items():
+        here = [blueprint.workloads[name] for name in sorted(names)]
+        logs = {own.name: log for own in here if (log := _scheduled_log_backup(blueprint, own))}
+        shared = tuple(own.name for own in here if _backs_up_shared_data(advice, own))
+        if logs or shared:
+            backups[site] = replace(
+                blueprint.sites[site].backup, logs=logs, shared_in_guests=shared
+            )
+    return backups
+
+
+def _scheduled_log_backup(blueprint: Blueprint, workload: Workload) -> LogBackup | None:
+    """Return the log backups that are specified, or that new log shipping makes."""
+    answer = blueprint.entities[workload.name].answers.get(LOG_INTERVAL, BLANKS[0])
+    if answer not in BLANKS and has_trait(workload.product, Trait.TRANSACTION_LOG):
+        minutes = stated_number_or_none(answer)
+        return LogBackup(minutes and minutes * MINUTE_S)
+    shipping, copy = workload.log_shipping, workload.copy
+    if shipping and shipping.origin is Origin.PROPOSED and copy and copy.certain:
+        return LogBackup(shipping.interval_s, is_proposed=True)
+    return None
 
 
 def _propose_backup_for_new_store(
@@ -167,7 +182,7 @@ def _propose_backup_for_new_store(
         backup = _with_answer_marked_proposed(backup, INTERVAL)
         backup = replace(backup, interval_s=min(filter(None, hours)) * HOUR_S)
     if answers[INTERVAL].value != UNKNOWN:
-        backup = _with_proposed_log_backups(backup, limits, databases)
+        backup = _with_proposed_log_backups(blueprint, backup, limits, databases)
     if answers[RETENTION].value in BLANKS:
         backup = _with_proposed_retention(
             _with_answer_marked_proposed(backup, RETENTION), limits, site
@@ -182,7 +197,7 @@ def _with_answer_marked_proposed(backup: Backup, question: str) -> Backup:
 
 
 def _with_proposed_log_backups(
-    backup: Backup, limits: RestoreLimits, databases: set[str]
+    blueprint: Blueprint, backup: Backup, limits: RestoreLimits, databases: set[str]
 ) -> Backup:
     """Add log backups for each database whose data loss limit is below the backup interval."""
     logs = dict(backup.logs)
@@ -190,7 +205,9 @@ def _with_proposed_log_backups(
         limit = min(limits.rpos_by_workload[name])
         if limit < (backup.interval_s or 0):
             minutes = log_backup_minutes_for_loss_limit(PROPOSED_FOR, limit)
-            logs[name] = LogBackup(minutes * MINUTE_S, is_proposed=True)
+            shipping = blueprint.workloads[name].log_shipping  # only its job may back up the log
+            interval_s = shipping.interval_s if shipping else minutes * MINUTE_S
+            logs[name] = LogBackup(interval_s, is_proposed=True)
     return replace(backup, logs=logs)
 
 

@@ -5,29 +5,25 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from facts.kinds.copy_kinds import Keeps
-from facts.question_bank import NO_LIMIT
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.backup import LOG_INTERVAL
+from knowledge.estate.blueprint.backup import LOG_INTERVAL, MINUTE_S
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     HYPER_V_REPLICA,
     AnswerKey,
     Blueprint,
     Copy,
-    Origin,
-    Role,
+    Event,
     Workload,
 )
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import resolved_answers_of
-from knowledge.tables.log_backups import longest_shipping_minutes, ships_logs
 from knowledge.terms import Verdict
 
 KIND_OF_COPY = "wishes.second_copy"
 REPLICA_SETTINGS = ("wishes.replica_interval", "wishes.replica_authentication")
-_SITE_LINK = "site-links-replicate-every-three-hours"
 _ENCRYPTION = "replication_encryption"
 
 
@@ -46,7 +42,8 @@ def presumed_copy_answers(blueprint: Blueprint, advice: Advice) -> Iterator[Stat
     """Yield the unstated kind of each running copy, and the unstated settings that it needs."""
     for name, workload in sorted(blueprint.workloads.items()):
         copy = running_copy(blueprint, workload)
-        if copy and (minutes := _presumed_log_minutes(blueprint, advice, workload, copy)):
+        if (shipping := workload.log_shipping) and shipping.needed_by:
+            minutes = shipping.interval_s // MINUTE_S
             yield Statement(AnswerKey("workload", name, LOG_INTERVAL), minutes)
         # A standby comes with a deployment, and a stretched cluster with the answers of its site.
         if not (copy and copy.kind_entry.keeps in (Keeps.MACHINES, Keeps.VOLUMES)):
@@ -65,7 +62,7 @@ def _needed_replica_settings(advice: Advice, workload: Workload, copy: Copy) -> 
         return
     weakest = {}
     longest = figure("replica-may-lose-two-intervals", "fifteen_minutes_twice_s")
-    if _tolerated_loss_s(advice, workload, copy) < longest:
+    if any(rpo < longest for _, rpo in rpos_served_by_copy(advice, workload, copy)):
         weakest["replica_interval"] = "15-minutes"
     if resolved_answers_of(advice).design[_ENCRYPTION].value == "yes":
         weakest["replica_authentication"] = "kerberos"
@@ -75,49 +72,27 @@ def _needed_replica_settings(advice: Advice, workload: Workload, copy: Copy) -> 
             yield topic
 
 
-def _presumed_log_minutes(
-    blueprint: Blueprint, advice: Advice, workload: Workload, copy: Copy
-) -> int | None:
-    """Return the longest interval that an RPO allows running log shipping, if none is stated."""
-    if copy.interval_s or not ships_logs(copy.kind, deployment=workload.deployment):
-        return None
-    answers = resolved_answers_of(advice).workloads[workload.name]
-    is_planned = AnswerKey("workload", workload.name, "deployment") in blueprint.planned
-    if is_planned or answers["deployment"].proposed:
-        return None
-    question = answers[LOG_INTERVAL].question
-    minutes = longest_shipping_minutes(_tolerated_loss_s(advice, workload, copy))
-    return minutes if question.least <= minutes < question.most else None
-
-
-def _tolerated_loss_s(advice: Advice, workload: Workload, copy: Copy) -> int:
-    """Return the tightest RPO of a workload and its dependants that a copy serves, or NO_LIMIT."""
+def rpos_served_by_copy(advice: Advice, workload: Workload, copy: Copy) -> list[tuple[str, int]]:
+    """Return the question and seconds of each RPO that a copy serves, also for dependants."""
     if not workload.stateful:
-        return NO_LIMIT
+        return []
     answers = resolved_answers_of(advice)
     served = ["disaster.loss"] if copy.is_on_another_cluster else []
-    if workload.host_layer == workload.guest_layer == "nothing":
-        served.append("tolerated.loss")  # the copy also stands in for a failed host
+    if _stands_in_for_local_failures(workload, copy):
+        served.append("tolerated.loss")
     limits = [answers.workloads[workload.name][question] for question in served]
     limits += (limit.answer for limit in answers.dependants_limits.get(workload.name, ()))
-    seconds = (stated_number_or_none(own.value) for own in limits if own.question.id in served)
-    return min((own for own in seconds if own is not None), default=NO_LIMIT)
+    rpos = ((own.question.id, stated_number_or_none(own.value)) for own in limits)
+    return [(question, rpo) for question, rpo in rpos if question in served and rpo is not None]
 
 
-def _needs_shortened_site_link(blueprint: Blueprint, workload: Workload, rpo: int | None) -> bool:
-    """Tell whether controllers run at two sites today, and the default interval misses an RPO."""
-    if workload.product != CONTROLLER or rpo is None or rpo >= figure(_SITE_LINK, "default_s"):
-        return False
-    if workload.notifies_other_sites:
-        return False
-    clusters = (
-        blueprint.clusters[vm.cluster]
-        for own in blueprint.workloads.values()
-        if own.product == CONTROLLER
-        for vm in own.machines_in_roles(Role.MEMBER, Role.STANDBY)
-        if vm.origin is not Origin.PROPOSED
-    )
-    return {cluster.site for cluster in clusters if cluster.existing} > {workload.site}
+def _stands_in_for_local_failures(workload: Workload, copy: Copy) -> bool:
+    """Tell whether only a copy is left for a failed host, or a standby for a failed guest."""
+    if workload.host_layer == workload.guest_layer == "nothing":
+        return True
+    required = {need.event for need in workload.requirements} & {Event.GUEST, Event.SERVICE}
+    uncovered = required - workload.guests_cover - workload.hosts_cover
+    return bool(uncovered) and not copy.kind_entry.copies_whole_machines
 
 
 def sites_presumed_to_meet(blueprint: Blueprint, requirement: Statement) -> Iterator[str]:
@@ -132,11 +107,9 @@ def sites_presumed_to_meet(blueprint: Blueprint, requirement: Statement) -> Iter
         workload = blueprint.workloads[key.name]
         if (copy := running_copy(blueprint, workload)) and copy.history_hours:
             yield workload.site
-    elif key.question == "disaster.loss":
+    elif key.entity == "workload":
         workload = blueprint.workloads[key.name]
-        if _needs_shortened_site_link(
-            blueprint, workload, stated_number_or_none(requirement.value)
-        ):
+        if workload.site_link and workload.site_link.needed_by == key.question:
             yield workload.site
     elif key.question == _ENCRYPTION:
         for _, workload in sorted(blueprint.workloads.items()):

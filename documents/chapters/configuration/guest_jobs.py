@@ -1,0 +1,102 @@
+"""The settings of what the guests do themselves: log shipping, site links and backups."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.chapters.configuration import setting_rows
+from documents.chapters.configuration.setting_rows import Cells
+from documents.writing.context import Context
+from knowledge.estate.assessment.failures.timing import NOTIFIED
+from knowledge.estate.blueprint.backup import IN_GUESTS, METHOD, MINUTE_S, SHARED_METHOD
+from knowledge.estate.blueprint.model import Origin
+from knowledge.estate.planning.stated.schedules import SITE_LINK
+from knowledge.guidance import guidance
+from knowledge.tables.log_backups import GENERAL, SHIPPING_LAG
+
+
+def has_guest_jobs(context: Context) -> bool:
+    """Return whether the section has any row."""
+    for workload in context.workloads:
+        backup = context.blueprint.sites[workload.site].backup
+        logs = backup.logs.get(workload.name)
+        if workload.log_shipping or workload.site_link or (logs and logs.interval_s):
+            return True
+        if backup.method == IN_GUESTS or backup.shared_in_guests:
+            return True
+    return False
+
+
+def guest_jobs_section(context: Context) -> Iterator[str]:
+    """Yield the table of replication intervals and of backups inside the guests."""
+    rows = [
+        *setting_rows.rows_for_workload_setting(context, "site_link", _site_link_cells),
+        *setting_rows.rows_for_workload_setting(context, "shipping", _log_shipping_cells),
+        *setting_rows.rows_for_workload_setting(context, "log_backups", _log_backup_cells),
+        *setting_rows.rows_for_site_setting(context, "vm_backup", _vm_backup_cells),
+        *setting_rows.rows_for_workload_setting(context, "shared_backup", _shared_backup_cells),
+    ]
+    yield from setting_rows.settings_table(context, context.text("settings.title.guest-jobs"), rows)
+
+
+def _interval_text(context: Context, interval_s: int, origin: Origin) -> str:
+    return context.text(f"settings.interval.{origin}", minutes=interval_s // MINUTE_S)
+
+
+def _cited_reason(context: Context, record_id: str) -> str:
+    record = guidance()[record_id]
+    minutes = record.values.get("default_s", 0) // MINUTE_S
+    return context.with_citations(
+        context.text(f"settings.why.{record_id}", minutes=minutes), record
+    )
+
+
+def _site_link_cells(context: Context, name: str) -> Cells | None:
+    workload = context.blueprint.workloads[name]
+    if workload.site_link is None:
+        return None
+    value = _interval_text(context, workload.site_link.interval_s, workload.site_link.origin)
+    if workload.notifies_other_sites:
+        value = context.text("settings.with-notification", interval=value)
+        return Cells(value, _cited_reason(context, NOTIFIED))
+    return Cells(value, _cited_reason(context, SITE_LINK))
+
+
+def _log_shipping_cells(context: Context, name: str) -> Cells | None:
+    schedule = context.blueprint.workloads[name].log_shipping
+    if schedule is None:
+        return None
+    value = _interval_text(context, schedule.interval_s, schedule.origin)
+    why = (
+        _cited_reason(context, own) for own in (SHIPPING_LAG, "log-shipping-owns-the-log-backups")
+    )
+    return Cells(value, context.join_sentences(why))
+
+
+def _log_backup_cells(context: Context, name: str) -> Cells | None:
+    workload = context.blueprint.workloads[name]
+    logs = context.blueprint.sites[workload.site].backup.logs.get(name)
+    if workload.log_shipping or not (logs and logs.interval_s):
+        return None
+    origin = Origin.PROPOSED if logs.is_proposed else Origin.GIVEN
+    return Cells(_interval_text(context, logs.interval_s, origin), _cited_reason(context, GENERAL))
+
+
+def _vm_backup_cells(context: Context, site: str) -> Cells | None:
+    if context.blueprint.sites[site].backup.method != IN_GUESTS:
+        return None
+    return _in_guests_cells(context, "site", site, METHOD)
+
+
+def _shared_backup_cells(context: Context, name: str) -> Cells | None:
+    site = context.blueprint.workloads[name].site
+    if name not in context.blueprint.sites[site].backup.shared_in_guests:
+        return None
+    return _in_guests_cells(context, "workload", name, SHARED_METHOD)
+
+
+def _in_guests_cells(context: Context, entity: str, name: str, question: str) -> Cells:
+    why = [context.text(f"settings.in-guests.{question}")]
+    if context.advice.is_proposed(entity, name, question):
+        why.insert(0, context.text("settings.in-guests.proposed"))
+    return Cells(context.text("settings.in-guests"), context.join_sentences(why))
