@@ -7,10 +7,9 @@ from collections.abc import Iterator
 from documents.chapters.configuration import setting_rows
 from documents.chapters.configuration.setting_rows import Cells
 from documents.writing.context import Context
-from knowledge.estate.assessment.failures.timing import NOTIFIED
 from knowledge.estate.blueprint.backup import IN_GUESTS, METHOD, MINUTE_S, SHARED_METHOD
 from knowledge.estate.blueprint.model import Origin
-from knowledge.estate.planning.stated.schedules import SITE_LINK
+from knowledge.estate.blueprint.workload import NOTIFIED, SITE_LINK
 from knowledge.guidance import guidance
 from knowledge.tables.log_backups import GENERAL, SHIPPING_LAG
 

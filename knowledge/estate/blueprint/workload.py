@@ -16,6 +16,9 @@ from knowledge.estate.blueprint.size import Size
 from knowledge.tables.cluster_software import uses_third_party_cluster_software
 from knowledge.tables.recovery_classes import RecoveryClass
 
+SITE_LINK = "site-links-replicate-every-three-hours"
+NOTIFIED = "notified-directory-lags-up-to-a-minute"
+"""The records on a site link without and with change notification."""
 _REPLICAS = (Role.REPLICA, Role.EXTENDED)
 
 

@@ -20,6 +20,7 @@ from knowledge.estate.blueprint.model import (
     Origin,
     Workload,
 )
+from knowledge.estate.blueprint.workload import NOTIFIED
 from knowledge.estate.capacity.failures import SITE_LOSSES, Failure, Span
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
 from knowledge.estate.capacity.replication import Replication
@@ -32,7 +33,6 @@ _RESTART = "restart-within-five-minutes"
 _MANUAL = "manual-failover-within-an-hour"
 _STREAM = "continuous-copy-lags-minutes"
 _SCHEDULE = "scheduled-copy-lags-a-quarter-hour"
-NOTIFIED = "notified-directory-lags-up-to-a-minute"
 _FILES = "file-copies-lag-up-to-a-day"
 _LOCAL = "local-copy-lags-up-to-a-minute"
 _UNPUBLISHED = "unknown-product-takes-over-within-two-minutes"

@@ -20,7 +20,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.blueprint.parts import Ownership
-from knowledge.estate.blueprint.workload import Schedule
+from knowledge.estate.blueprint.workload import SITE_LINK, Schedule
 from knowledge.estate.capacity.backup_store import PROPOSAL
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
 from knowledge.estate.capacity.replication import replicas_by_route
@@ -37,8 +37,6 @@ from knowledge.tables.log_backups import (
     ships_logs,
     shortest_log_minutes,
 )
-
-SITE_LINK = "site-links-replicate-every-three-hours"
 
 
 def with_replication_schedules(blueprint: Blueprint, advice: Advice) -> Blueprint:

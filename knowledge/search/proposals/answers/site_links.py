@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from facts.design import Design
-from knowledge.estate.assessment.failures.timing import NOTIFIED
 from knowledge.estate.blueprint.model import Blueprint, Origin
+from knowledge.estate.blueprint.workload import NOTIFIED
 from knowledge.estate.planning.stated.schedules import rpos_served_by_site_link
 from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
 from knowledge.guidance import figure
