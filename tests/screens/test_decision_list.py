@@ -44,7 +44,8 @@ def test_undo_takes_back_a_choice_with_its_record_and_keeping_all_accepts_no_mis
     assert design_of(at).sites[0].answers["host_processors"] == "same"
     assert "2 open" in at.button(key="open-decisions").label
     assert design_of(at.button(key="undo-button").click().run()) == design
-    assert "keep-all" not in [button.key for button in at.button]  # we advise against all three
+    at.button(key="keep-all").click().run()  # of the three, we advise only the off-site backup
+    assert [own.choice for own in design_of(at).own_words.replies.values()] == ["copy-backup"]
 
 
 def test_keeping_all_keeps_only_what_follows_our_advice():

@@ -8,6 +8,7 @@ from math import ceil, inf
 
 from knowledge.estate.blueprint.backup import HOUR_S
 from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
+from knowledge.estate.blueprint.size import Size
 from knowledge.estate.capacity.backup_store import MB_PER_GB
 from knowledge.estate.capacity.restore_schedule import RESTORE_TIME
 from knowledge.guidance import figure
@@ -50,9 +51,9 @@ def workloads_restored_from_offsite(blueprint: Blueprint, site: str) -> tuple[st
     return tuple(sorted(own.name for own in workloads if own.offsite and own.offsite.is_backup))
 
 
-def disk_sizes_to_restore(workload: Workload) -> list[int | None]:
-    """Return the GB of each VM that is restored; None where no size is specified."""
-    return [vm.size.disk for vm in workload.machines_in_roles(*Role) if not vm.is_replica]
+def sizes_to_restore(workload: Workload) -> list[Size]:
+    """Return the size of each VM that is restored."""
+    return [vm.size for vm in workload.machines_in_roles(*Role) if not vm.is_replica]
 
 
 def megabytes_restored_by_deadline(
@@ -61,7 +62,7 @@ def megabytes_restored_by_deadline(
     """Return the MB, without growth, that have to be restored by each deadline of a site."""
     queue = sorted(workloads_restored_from_offsite(blueprint, site), key=due.__getitem__)
     totals = accumulate(
-        sum(filter(None, disk_sizes_to_restore(blueprint.workloads[name]))) * MB_PER_GB
+        sum(size.least_disk_gb for size in sizes_to_restore(blueprint.workloads[name])) * MB_PER_GB
         for name in queue
     )
     return {due[name]: total for name, total in zip(queue, totals, strict=True)}

@@ -29,11 +29,14 @@ class Sent:
     changed: tuple[float, float] | None
     busy_hours: tuple[float, float]
     points: tuple[int, int]
+    is_unsized: bool = False
+    """Whether the changes are unknown, or only a lower bound from the used space."""
 
 
 def data_sent_to_copy(machine: Machine, copy: Copy | OffsiteCopy, target: Cluster) -> Sent:
     """Return the disks and changes that a machine's copy receives, as ranges where not stated."""
-    disks = None if machine.size.disk is None else round(machine.size.disk * GIB)
+    size = machine.size
+    disks = None if size.disk is None and not size.used else round(size.least_disk_gb * GIB)
     changed = None
     if copy.changed_gb is not None:
         changed = (copy.changed_gb * GIB / GB,) * 2
@@ -53,6 +56,7 @@ def data_sent_to_copy(machine: Machine, copy: Copy | OffsiteCopy, target: Cluste
         changed,
         _most_and_least_daily_sending_hours(copy),
         (points[0], points[1]),
+        is_unsized=size.disk is None and copy.changed_gb is None,
     )
 
 

@@ -186,7 +186,7 @@ def replication_over_link(
         source=source,
         target=target,
         workloads=tuple(dict.fromkeys(vm.workload for vm in sent)),
-        left_out=tuple(dict.fromkeys(vm.workload for vm in sent if vm.changed is None)),
+        left_out=tuple(dict.fromkeys(vm.workload for vm in sent if vm.is_unsized)),
         changed=(least.gigabytes if least else 0, most.gigabytes if most else 0),
         line=link_mbps,
         best=best,

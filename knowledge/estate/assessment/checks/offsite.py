@@ -24,8 +24,8 @@ from knowledge.estate.blueprint.parts import AZURE, Ownership
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.offsite_restores import (
     disaster_recovery_deadlines,
-    disk_sizes_to_restore,
     megabytes_restored_by_deadline,
+    sizes_to_restore,
 )
 from knowledge.estate.capacity.replica_changes import data_sent_to_copy
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
@@ -192,7 +192,9 @@ def _offsite_restore_recoveries(
     )
     queue = sorted((workload for workload, _ in protected), key=lambda workload: due[workload.name])
     restored_by = megabytes_restored_by_deadline(blueprint, site, due)
-    unsized = [own.name for own in queue if None in disk_sizes_to_restore(own)][:MAX_NAMED]
+    unsized = [
+        own.name for own in queue if any(size.disk is None for size in sizes_to_restore(own))
+    ][:MAX_NAMED]
     for workload, copy in protected:
         size_mb = restored_by[due[workload.name]]
         outage = restore_seconds_range(size_mb, growth, copy.restore_mb_s, copy.lead_s)

@@ -58,7 +58,8 @@ def _unused_equipment(blueprint: Blueprint, site: str) -> Iterator[str]:
         yield SECOND_STORAGE
     if not share_places(blueprint, site, parts):
         yield OWN_DEVICE
-    if blueprint.sites[site].backup.store is None:
+    backup = blueprint.sites[site].backup
+    if backup.store is None and backup.offsite is None:
         yield OWNED
 
 
