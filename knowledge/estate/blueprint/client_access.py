@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.products import product_named_by_answer
-from knowledge.estate.blueprint.model import Role, Workload
+from knowledge.estate.blueprint.model import Blueprint, Role, Workload
 
 CLIENT_ACCESS = "members-need-a-load-balancer"
 FARM = "farm"
@@ -21,16 +21,18 @@ def needs_balancer(workload: Workload) -> bool:
     return len(workload.machines_in_roles(Role.MEMBER, Role.STANDBY)) > 1
 
 
-def needs_balancer_at(workload: Workload, site: str) -> bool:
+def needs_balancer_at(blueprint: Blueprint, workload: Workload, site: str) -> bool:
     """Return whether the workload needs a load balancer at a site where it has VMs.
 
-    Clients go straight to a single server that stands by for a whole farm.
+    Clients go straight to the only server of a site. At the main site that is not enough if a
+    server elsewhere takes over automatically: the load balancer then stands in front of both.
     """
-    if workload.deployment == FARM and site != workload.site:
-        standbys = workload.machines_in_roles(Role.STANDBY)
-        if len(standbys) == 1 < len(workload.machines_in_roles(Role.MEMBER)):
-            return False
-    return needs_balancer(workload)
+    if not needs_balancer(workload):
+        return False
+    if site == workload.site and workload.copy and workload.copy.automatic:
+        return True
+    servers = (vm for vm in workload.machines if vm.role is not Role.WITNESS)
+    return sum(blueprint.clusters[vm.cluster].site == site for vm in servers) != 1
 
 
 def needs_balancer_in_azure(workload: Workload) -> bool:

@@ -96,7 +96,9 @@ def _load_balancer_parts(
     here = blueprint.machines_at(site)
     names = {vm.workload for vm in here if vm.certain and vm.role is not Role.WITNESS}
     farms = tuple(
-        sorted(name for name in names if needs_balancer_at(blueprint.workloads[name], site))
+        sorted(
+            name for name in names if needs_balancer_at(blueprint, blueprint.workloads[name], site)
+        )
     )
     if not farms:
         return

@@ -1,4 +1,7 @@
-"""Gives a recovery site the host and drive models of the larger site whose copies it keeps."""
+"""Gives a recovery site the host and drive models of the larger site whose copies it keeps.
+
+A model is the server with its processors. Its memory is sized for the site's own load.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +12,11 @@ from facts.cluster_plan import Plan, PlannedCluster
 from facts.host_catalogue import Catalogue
 from knowledge.estate.blueprint.model import CONTROLLER, Role
 from knowledge.estate.blueprint.placement import Batch, batches_by_cluster_group
-from knowledge.estate.capacity.configurations import Wanted, matching_or_custom_host_configurations
+from knowledge.estate.capacity.configurations import (
+    Wanted,
+    matching_or_custom_host_configurations,
+    memory_for_machines,
+)
 from knowledge.guidance import figure
 from knowledge.search.host_sizing.close_calls import has_pool_surviving_only_one_host_failure
 from knowledge.search.host_sizing.demand import Terms
@@ -47,15 +54,14 @@ def _group_with_main_site_model(
     first = planned[0]
     if first.is_lone_host and terms.cluster.clustered:
         return planned
-    if is_signed_model(first, terms.signed) or not _both_sized_and_largest_vm_fits_main(
-        main, first, batches
-    ):
+    if is_signed_model(first, terms.signed) or not (_is_sized(main) and _is_sized(first)):
         return planned
     limit = cost_weight_of_plan(planned, terms) * (100 + figure(SAME_MODELS, "percent")) / 100
     for host, drive_gb in _host_and_drive_sizes_to_try(main, first):
-        if (host, drive_gb) == (_host_size_of(first), first.drive_gb):
+        if (host.cores, drive_gb) == (first.cores, first.drive_gb):
             break
-        if not (catalogue := _catalogue_narrowed_to_model(terms.catalogue, host, drive_gb)):
+        catalogue = _catalogue_narrowed_to_model(terms.catalogue, host, drive_gb)
+        if not _holds_largest_vm(catalogue, batches):
             continue
         search = GroupSearch(first.group, batches, replace(terms, catalogue=catalogue))
         sized = (
@@ -96,14 +102,13 @@ def _adds_no_cluster_standalone_host_or_warning(
     return len(shared) <= len(planned) and is_manageable and not (adds_warning and serves_users)
 
 
-def _both_sized_and_largest_vm_fits_main(
-    main: PlannedCluster, planned: PlannedCluster, batches: Sequence[Batch]
-) -> bool:
-    """Tell whether both clusters are sized and the main site's host holds the largest machine."""
-    if not (main.cores and main.memory_gb and planned.cores and planned.memory_gb):
-        return False
+def _is_sized(cluster: PlannedCluster) -> bool:
+    return bool(cluster.cores and cluster.memory_gb)
+
+
+def _holds_largest_vm(catalogue: Catalogue, batches: Sequence[Batch]) -> bool:
     largest = max((vm.size.memory or 0 for batch in batches for vm in batch.machines), default=0)
-    return largest <= main.memory_gb
+    return any(largest <= memory_for_machines(max(model.memory_gb)) for model in catalogue)
 
 
 def _host_size_of(cluster: PlannedCluster) -> Wanted:
@@ -125,14 +130,13 @@ def _host_and_drive_sizes_to_try(
 def _catalogue_narrowed_to_model(
     catalogue: Catalogue, wanted: Wanted, drive_gb: int | None
 ) -> Catalogue:
-    """Return the catalogue with only one host and one drive size; empty if no model has both."""
+    """Return the host's model with its processors and one drive size; empty if there is none."""
     host = matching_or_custom_host_configurations(catalogue, wanted)[0]
     return tuple(
         replace(
             model,
             sockets=(host.sockets,),
             cores_per_socket=(host.cores // host.sockets,),
-            memory_gb=(host.installed_gb,),
             drive_gb=(drive_gb,) if drive_gb else model.drive_gb,
         )
         for model in catalogue

@@ -20,6 +20,7 @@ from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
 from knowledge.search.proposals.advice_pool import AdvicePool
+from knowledge.search.proposals.answers.controllers import without_third_controllers
 from knowledge.search.proposals.answers.protection import (
     propose_protection_for_misses,
     workloads_or_providers_have_protection_to_try,
@@ -50,9 +51,8 @@ def advice_keeping_other_proposals(
     All other proposals are kept, except proposed host sizes. Those hosts would be sized again, so
     they are taken to have room for whatever is added.
     """
-    design = _with_earlier_proposals_kept(
-        with_common_proposals(design, before.as_of), before, names
-    )
+    design = without_third_controllers(with_common_proposals(design, before.as_of), lambda: before)
+    design = _with_earlier_proposals_kept(design, before, names)
     pool = AdvicePool(before.as_of, [before])
 
     def judge(protection: Proposed) -> Advice:

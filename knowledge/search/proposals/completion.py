@@ -36,6 +36,8 @@ from knowledge.search.proposals.answers.offsite_backup import (
     propose_offsite_backups,
 )
 from knowledge.search.proposals.answers.outside_cluster import (
+    hosts_support_share_on_nas,
+    prefers_witness_server,
     propose_outside_controllers,
     propose_witness_devices,
     without_outside_devices,
@@ -65,7 +67,6 @@ from knowledge.search.proposals.paired_sites import server_model_source_by_site
 
 _ALONE = "two-hosts-alone-have-no-other-server"
 RDMA = "s2d-rdma-from-4-servers"
-_LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
 _MAX_CORRECTIONS = 3
 """A controller is added, the hosts grow for it, and their number changes the witness."""
 
@@ -187,14 +188,12 @@ def _propose_witness_share_on_device(
     design: Design, site: Entity, answers: Mapping[str, Value], *, has_partner: bool
 ) -> Mapping[str, Value]:
     """Propose a device for the witness share of a branch that has no server but its hosts."""
-    since = str(guidance()[_LOCAL_ACCOUNT].values["from_release"])
-    modern = answers.get("host_release") in HOST_RELEASES[HOST_RELEASES.index(since) :]
+    modern = hosts_support_share_on_nas(answers.get("host_release"))
     few = answers.get("host_count") == int(guidance()[_ALONE].values["hosts"])
     elsewhere = answers.get("witness.azure") in ("yes", "keyless") or has_partner
     elsewhere &= answers.get(TWO_PLACES) == "yes" or not must_run_when_isolated(design, site)
     elsewhere |= answers.get(LOCAL_CONTROLLER) in BESIDE_HOSTS and answers.get(TWO_PLACES) != "yes"
-    wanted = [override.option for override in site.overrides if override.decision == "witness"]
-    elsewhere |= "file-share" in (site.answers.get("wishes.witness"), *wanted)
+    elsewhere |= prefers_witness_server(site)
     elsewhere |= any(
         _needs_witness_server(design, workload) for workload in design.workloads_at(site.name)
     )

@@ -1,8 +1,9 @@
-"""Proposes one host and a backup for a tiny site that can wait until the host is replaced."""
+"""Proposes one host where a second would be idle, or a tiny site can wait for a replacement."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
 from facts.design import Design, Entity
@@ -11,7 +12,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.backup import HOST_TIME, HOUR_S
-from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
@@ -28,6 +29,9 @@ from knowledge.search.proposals.open_points import (
     proposed_answers_for,
     with_proposed_answers,
 )
+from knowledge.search.proposals.ranking import count_shortfalls, requirement_key
+from knowledge.search.proposals.signed_proposal import binding_signed_site
+from knowledge.search.trials import worse_than
 
 REPLACEMENT_HOST = "replacement-host"
 """The condition of the one-host variant: a replacement host can be obtained in time."""
@@ -51,6 +55,85 @@ def with_one_host_candidates(candidates: Iterable[Candidate]) -> Iterator[Candid
         if single:
             yield replace(candidate, design=with_proposed_answers(design, single))
         yield candidate
+
+
+def advice_without_idle_hosts(
+    candidate: Candidate, complete: Callable[[Candidate], Advice]
+) -> Advice:
+    """Complete a candidate, without each second standalone host whose removal worsens nothing.
+
+    Only the minimum of hosts is lowered, so a site whose load needs several keeps them.
+    """
+    advice = complete(candidate)
+    idle = [
+        site.name
+        for site in candidate.design.sites
+        if _may_drop_second_host(candidate.design, site)
+        and not _uses_second_host(blueprint_of(advice), site.name)
+    ]
+    attempts = [idle] if idle else []
+    while attempts:
+        sites = attempts.pop(0)
+        single = {f"site:{site}": {_HOSTS: 1} for site in sites}
+        leaner = replace(candidate, design=with_proposed_answers(candidate.design, single))
+        if _worsens_nothing(advice, trial := complete(leaner)):
+            candidate, advice = leaner, trial
+        elif len(sites) > 1:
+            attempts += ([site] for site in sites)
+    return advice
+
+
+def _may_drop_second_host(design: Design, site: Entity) -> bool:
+    """Tell whether several new standalone hosts are proposed, and were not signed."""
+    if not (
+        hosts_are_to_be_bought(site)
+        and is_open_to_proposal(site.answers, _HOSTS)
+        and _has_several_standalone_hosts(design, site)
+    ):
+        return False
+    signed = binding_signed_site(design, site.name)
+    return signed is None or signed.answers.get(_HOSTS) == 1
+
+
+def _uses_second_host(blueprint: Blueprint, site: str) -> bool:
+    """Tell whether a site needs several hosts for partners, replicas, maintenance or as spares."""
+    cluster = blueprint.clusters_at(site)[0]
+    if cluster.clustered or (cluster.spare_is_stated and cluster.spare_hosts):
+        return True
+    partners = Counter(
+        CONTROLLER if workload.product == CONTROLLER else (workload.name,)
+        for vm in blueprint.machines_at(site)
+        if (workload := blueprint.workloads[vm.workload]).group or workload.product == CONTROLLER
+        if not vm.is_replica
+    )
+    return max(partners.values(), default=0) > 1 or any(
+        _relies_on_second_host(blueprint.workloads[name])
+        for name in blueprint.workloads_by_site.get(site, ())
+    )
+
+
+def _relies_on_second_host(workload: Workload) -> bool:
+    events = {need.event for need in workload.requirements}
+    if Event.MAINTENANCE in events:
+        return True
+    if workload.copy:
+        return not workload.copy.is_on_another_cluster
+    is_in_azure = workload.offsite and workload.offsite.is_in_azure
+    return Event.HOST in events and not (is_in_azure or workload.product == CONTROLLER)
+
+
+def _worsens_nothing(before: Advice, after: Advice) -> bool:
+    """Tell whether all workloads keep their kind of copy, and all requirements their status."""
+    was, now = assessment_of(before), assessment_of(after)
+    had, have = (
+        {name: workload.copy.kind for name, workload in own.workloads.items() if workload.copy}
+        for own in (was.blueprint, now.blueprint)
+    )
+    return (
+        had == have
+        and not any(map(worse_than(was.rows, requirement_key), now.rows))
+        and count_shortfalls(after) <= count_shortfalls(before)
+    )
 
 
 def sites_to_offer_one_host(best: Advice) -> list[str]:

@@ -13,6 +13,7 @@ from knowledge.search.proposals.answers.azure_instead import (
     with_azure_where_restore_misses,
     with_restore_where_azure_rpo_unknown,
 )
+from knowledge.search.proposals.answers.controllers import without_third_controllers
 from knowledge.search.proposals.answers.offsite_fallbacks import (
     unknown_disaster_recovery_rows,
     workloads_copied_offsite_despite_copy_site,
@@ -30,6 +31,7 @@ from knowledge.search.proposals.candidates import (
     with_pattern_at_sites,
 )
 from knowledge.search.proposals.completion import advice_with_completed_proposals
+from knowledge.search.proposals.one_host import advice_without_idle_hosts
 from knowledge.search.proposals.open_points import (
     STORAGE,
     Proposed,
@@ -61,6 +63,10 @@ class Completer:
 
     def complete_candidate(self, candidate: Candidate) -> Advice:
         """Size and protect a candidate, and return the advice on the complete design."""
+        return advice_without_idle_hosts(candidate, self._advice_on_workable_platforms)
+
+    def _advice_on_workable_platforms(self, candidate: Candidate) -> Advice:
+        """Complete a candidate, with another platform at each lesser site that needs one."""
         lean = candidate.lean - self._clustered
         advice = self._advice_with_best_protection(candidate, lean)
         if refused := frozenset(
@@ -116,6 +122,7 @@ class Completer:
             rivals = [other for other in others if other is not first]
             return min(first, *rivals, key=_protection_sort_key) if rivals else first
 
+        design = without_third_controllers(design, lambda: advice_with({}))
         if not any(may_propose_protection(design, workload) for workload in design.workloads):
             return best_offsite_alternative({})
         # the kind of shared storage makes no difference to what guests need

@@ -11,7 +11,11 @@ from facts.adoption import effective_adopted_answers_by_entity
 from facts.answers import BLANKS
 from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value
-from facts.versions.signed_versions import design_stored_in_signature
+from facts.versions.signed_versions import (
+    design_stored_in_signature,
+    site_as_last_signed,
+    without_versions_of_withdrawn_choices,
+)
 from knowledge.search.proposals.answers.site_loss import propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
 from knowledge.search.proposals.taking import taken
@@ -57,6 +61,13 @@ def binding_signed_design(design: Design) -> Design | None:
     ):
         return None
     return design_stored_in_signature(signature)
+
+
+def binding_signed_site(design: Design, name: str) -> Entity | None:
+    """Return a site with its signed answers, proposals included; None if no signature binds it."""
+    if binding_signed_design(design) is None:
+        return None
+    return site_as_last_signed(without_versions_of_withdrawn_choices(design), name)
 
 
 def signed_proposal(design: Design) -> Proposed | None:

@@ -86,7 +86,7 @@ class PartsLeft:
             return self._of_guests.get((kind, at, name), set())
 
         def has_balancers_and_devices(at: str) -> bool:
-            needed = balancers if needs_balancer_at(workload, at) else []
+            needed = balancers if needs_balancer_at(self._blueprint, workload, at) else []
             return all(
                 _part_survives_loss_of_either_building(
                     {place for place in places_of_part(kind, at) if place.site}, at, failure

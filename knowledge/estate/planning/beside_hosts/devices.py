@@ -50,12 +50,20 @@ def outside_device_parts(
 def share_places(blueprint: Blueprint, site: str, parts: Iterable[Part]) -> dict[Place, bool]:
     """Return the places of a site's new witness shares, each with whether one serves a DAG."""
     places: dict[Place, bool] = {}
-    for part in parts:
-        is_new = (part.kind, part.site, part.state) == (PartKind.WITNESS, site, Ownership.NEW)
-        if is_new and part.of not in ("disk", "cloud"):
-            is_dag = any(blueprint.workloads[name].deployment == "dag" for name in part.workloads)
-            places[part.place] = is_dag or places.get(part.place, False)
+    for part in new_witness_shares(site, parts):
+        is_dag = any(blueprint.workloads[name].deployment == "dag" for name in part.workloads)
+        places[part.place] = is_dag or places.get(part.place, False)
     return places
+
+
+def new_witness_shares(site: str, parts: Iterable[Part]) -> list[Part]:
+    """Return the file share witnesses that are still to be set up for a site."""
+    return [
+        part
+        for part in parts
+        if (part.kind, part.site, part.state) == (PartKind.WITNESS, site, Ownership.NEW)
+        if part.of not in ("disk", "cloud")
+    ]
 
 
 def controller_can_hold_shares(controller: Value, place: Place, *, has_dag: bool) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 
 from facts.answers import workload_answers
@@ -58,13 +58,37 @@ def with_proposed_domain_controllers(design: Design) -> Design:
         ):
             alone = countable and len(workload.machines) <= 1
             proposed[f"workload:{workload.name}"] = partners | ({"instances": 1} if alone else {})
-        elif _has_several_controllers(workload) or (
-            countable
-            and _is_only_controller_of_domain(design, workload)
-            and _needs_partner_controller(design, workload)
-        ):
+        elif _has_several_controllers(workload) or _lacks_second_controller(design, workload):
             proposed[f"workload:{workload.name}"] = partners
     return _with_one_remote_partner(with_proposed_answers(design, proposed))
+
+
+def without_third_controllers(design: Design, complete: Callable[[], Advice]) -> Design:
+    """Withdraw the partner of a lone controller whose domain gets one outside the cluster.
+
+    ``complete`` gives the advice on the completed design, which shows whether it does.
+    """
+    proposed = dict(design.proposed)
+    for workload in design.workloads:
+        answers = proposed.get(key := f"workload:{workload.name}", {})
+        if (
+            (workload.answers.get("product"), answers.get("deployment")) == (CONTROLLER, _SEVERAL)
+            and workload.answers.get("wishes.guest_layer") != "application"
+            and _lacks_second_controller(design, workload)
+            and not _is_only_controller_of_domain(complete().design, workload)
+        ):
+            del proposed[key]
+            if others := {name: word for name, word in answers.items() if name != "deployment"}:
+                proposed[key] = others
+    return replace(design, proposed=proposed)
+
+
+def _lacks_second_controller(design: Design, workload: Entity) -> bool:
+    return (
+        is_unanswered(answers_with_proposals(design, "workload", workload), "instances")
+        and _is_only_controller_of_domain(design, workload)
+        and _needs_partner_controller(design, workload)
+    )
 
 
 def _has_neighbour(design: Design, workload: Entity) -> bool:
@@ -185,7 +209,7 @@ def _is_only_controller_of_domain(design: Design, workload: Entity) -> bool:
     )
     beside = (
         answers_with_proposals(design, "site", other).get(LOCAL_CONTROLLER)
-        in (("outside",) if other.name == site else (*BESIDE_HOSTS, "add"))
+        in (BESIDE_HOSTS if other.name == site else (*BESIDE_HOSTS, "add"))
         and are_connected_in_same_domain(design, site, other.name)
         for other in design.sites
     )

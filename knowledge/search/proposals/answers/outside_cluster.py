@@ -9,14 +9,18 @@ from facts.design import Design, Entity
 from facts.environments import TESTING, environment_of
 from facts.hosts.memory import INSTALLED
 from facts.question_bank import Value
+from facts.releases import HOST_RELEASES
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.planning.beside_hosts.devices import (
     OWN_DEVICE,
     SHARE,
     controller_can_hold_shares,
+    new_witness_shares,
     share_places,
 )
 from knowledge.estate.planning.dependencies import are_connected_in_same_domain
+from knowledge.estate.planning.guest_groups import guest_supports_witness
+from knowledge.guidance import guidance
 from knowledge.reasoning.inference.domain_controllers import (
     BESIDE_HOSTS,
     LOCAL_CONTROLLER,
@@ -28,7 +32,10 @@ from knowledge.search.proposals.open_points import (
     hosts_are_to_be_bought,
     is_unanswered,
 )
+from knowledge.search.proposals.signed_proposal import binding_signed_site
 
+ON_NAS = "device"
+_LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
 _SIZES = ("host_memory", INSTALLED, "host_cores", "volume_gb", "s2d.drives", QUESTION)
 
 
@@ -46,23 +53,63 @@ def propose_outside_controllers(design: Design, blueprint: Blueprint) -> Propose
 
 
 def propose_witness_devices(design: Design, blueprint: Blueprint) -> Proposed:
-    """Propose to buy a device for each planned site whose witness shares have none."""
+    """Propose to buy a device for each planned site whose witness shares have none.
+
+    That is a NAS if it can hold all shares of the site, and else a small server.
+    """
     proposed: Proposed = {}
     for site in design.sites:
-        if not _is_open(site, SHARE, OWN_DEVICE):
+        if not _is_open(site, SHARE):
             continue
         parts, controller = blueprint.parts_used_by_site(site.name), _local_controller(design, site)
-        if not all(
+        on_controller = [
             controller_can_hold_shares(controller, place, has_dag=has_dag)
             for place, has_dag in share_places(blueprint, site.name, parts).items()
-        ):
-            proposed[f"site:{site.name}"] = {OWN_DEVICE: "no"}
+        ]
+        if all(on_controller):
+            continue
+        answers: dict[str, Value] = {OWN_DEVICE: "no"} if _is_open(site, OWN_DEVICE) else {}
+        is_bought = {**site.answers, **answers}[OWN_DEVICE] == "no"
+        if is_bought and not any(on_controller) and _may_take_nas(design, blueprint, site):
+            answers[SHARE] = ON_NAS
+        proposed[f"site:{site.name}"] = answers
     return proposed
+
+
+def hosts_support_share_on_nas(release: Value | None) -> bool:
+    """Return whether a host cluster of this release can use a witness share outside the domain."""
+    since = str(guidance()[_LOCAL_ACCOUNT].values["from_release"])
+    return release in HOST_RELEASES[HOST_RELEASES.index(since) :]
+
+
+def prefers_witness_server(site: Entity) -> bool:
+    """Return whether a preference or an override asks for a witness share on a server."""
+    wanted = [override.option for override in site.overrides if override.decision == "witness"]
+    return "file-share" in (site.answers.get("wishes.witness"), *wanted)
+
+
+def _may_take_nas(design: Design, blueprint: Blueprint, site: Entity) -> bool:
+    """Return whether all users of a site's shares support a NAS, and no server was decided."""
+    if prefers_witness_server(site) or _has_signed_witness_server(design, site):
+        return False
+    shares = new_witness_shares(site.name, blueprint.parts_used_by_site(site.name))
+    clusters = (blueprint.clusters[name] for share in shares for name in share.clusters)
+    groups = (blueprint.workloads[name] for share in shares for name in share.workloads)
+    return all(hosts_support_share_on_nas(cluster.host.release) for cluster in clusters) and all(
+        group.deployment != "dag" and guest_supports_witness(group.guest_system, ON_NAS)
+        for group in groups
+    )
+
+
+def _has_signed_witness_server(design: Design, site: Entity) -> bool:
+    signed = binding_signed_site(design, site.name)
+    answers = signed.answers if signed else {}
+    return answers.get(OWN_DEVICE) == "no" and answers.get(SHARE) != ON_NAS
 
 
 def without_outside_devices(proposed: Mapping[str, Value]) -> dict[str, Value]:
     """Return a site's proposals without the small devices; a change may make them needless."""
-    devices = ((LOCAL_CONTROLLER, ON_SERVER), (OWN_DEVICE, "no"))
+    devices = ((LOCAL_CONTROLLER, ON_SERVER), (OWN_DEVICE, "no"), (SHARE, ON_NAS))
     return {key: value for key, value in proposed.items() if (key, value) not in devices}
 
 

@@ -350,5 +350,7 @@ def _witness_outside_both_sites(design: Design, workload: Workload, deployment: 
     cloud = deployment != "dag" and guest_supports_witness(workload.guest_system, "cloud")
     if cloud and site.get("witness.azure") == "yes":
         return {"guest_witness": "cloud"}
-    has_share = site.get("witness.share", "outside") == "outside"
+    share = site.get("witness.share", "outside")
+    takes_nas = deployment != "dag" and guest_supports_witness(workload.guest_system, "device")
+    has_share = share == "outside" or (share == "device" and takes_nas)
     return {"guest_witness": "third-place"} if has_share else {}
