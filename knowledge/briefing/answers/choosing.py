@@ -6,7 +6,13 @@ from dataclasses import replace
 
 from facts.design import Design
 from facts.question_bank import by_id
-from facts.sections.own_words import ACCEPTED, DECLINED, Reply, shorten_to_reply_subject
+from facts.sections.own_words import (
+    ACCEPTED,
+    DECLINED,
+    Reply,
+    shorten_to_reply_subject,
+    topic_of_id,
+)
 from facts.versions.recorded_choices import (
     Owner,
     owners_by_address,
@@ -39,6 +45,7 @@ from knowledge.search.proposals.decided.holding import (
     as_held_answers,
     proposals_of,
 )
+from knowledge.search.proposals.one_host import SHARED_SWITCH
 from knowledge.search.proposals.variants import recommended
 from knowledge.search.trials import is_small_design
 from knowledge.tables.choices import trades_by_topic
@@ -80,7 +87,17 @@ def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | N
             decision = whole if decision_id == whole.id and is_wider else part
             reply = advice.design.own_words.replies.get(decision.id, Reply())
             return NumberedDecision(number=0, id=decision.id, decision=decision, reply=reply)
-    return None
+    return _decision_on_switch_of_idle_host(advice, decision_id)
+
+
+def _decision_on_switch_of_idle_host(advice: Advice, decision_id: str) -> NumberedDecision | None:
+    """Return the decision that release 1.7 raised on a switch shared with an idle second host."""
+    if topic_of_id(decision_id) != SHARED_SWITCH:
+        return None
+    words = advice.design.own_words.with_reply(decision_id, Reply(answer=ACCEPTED))
+    with_host = recommended(replace(stated_design(advice), own_words=words), advice.as_of, advice)
+    found = (own for own in numbered_decisions(with_host) if own.id == decision_id)
+    return next((replace(own, number=0, reply=Reply()) for own in found), None)
 
 
 def design_with_choice(

@@ -80,9 +80,7 @@ def with_infrastructure_parts(blueprint: Blueprint, advice: Advice) -> Blueprint
             parts += _gpu_parts(blueprint, cluster)
     parts += _alternate_dag_witness_parts(blueprint, advice.design)
     for site in blueprint.sites:
-        parts += list(
-            outside_device_parts(blueprint, site, resolved_answers_of(advice).sites[site], parts)
-        )
+        parts += list(outside_device_parts(blueprint, site, advice, parts))
     parts += _stretched_cluster_and_replication_links(blueprint)
     parts += list(links_to_add_for_dependencies_and_witnesses(blueprint, advice.design, parts))
     parts += _cross_site_array_licences(blueprint, parts)

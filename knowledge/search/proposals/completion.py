@@ -22,6 +22,7 @@ from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
 from knowledge.estate.capacity.limits import CLUSTER
+from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.guest_groups import guest_supports_witness, is_group_on_linux
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -61,6 +62,7 @@ from knowledge.search.proposals.open_points import (
     is_open_to_proposal,
     is_unanswered,
     must_run_when_isolated,
+    proposed_answers_for,
     with_proposed_answers,
 )
 from knowledge.search.proposals.paired_sites import server_model_source_by_site
@@ -188,6 +190,8 @@ def _propose_witness_share_on_device(
     design: Design, site: Entity, answers: Mapping[str, Value], *, has_partner: bool
 ) -> Mapping[str, Value]:
     """Propose a device for the witness share of a branch that has no server but its hosts."""
+    if OWN_DEVICE in proposed_answers_for(design, "site", site.name):
+        return {}  # its kind was proposed with its purchase
     modern = hosts_support_share_on_nas(answers.get("host_release"))
     few = answers.get("host_count") == int(guidance()[_ALONE].values["hosts"])
     elsewhere = answers.get("witness.azure") in ("yes", "keyless") or has_partner

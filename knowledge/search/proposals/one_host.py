@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from facts.design import Design, Entity
 from facts.question_bank import by_id
+from facts.sections.own_words import topic_of_id
 from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -35,6 +36,8 @@ from knowledge.search.trials import worse_than
 
 REPLACEMENT_HOST = "replacement-host"
 """The condition of the one-host variant: a replacement host can be obtained in time."""
+SHARED_SWITCH = "single-switch"
+"""The topic of the decision on a switch that several hosts share. A reply keeps those hosts."""
 _HOSTS = "host_count"
 
 
@@ -84,7 +87,7 @@ def advice_without_idle_hosts(
 
 
 def _may_drop_second_host(design: Design, site: Entity) -> bool:
-    """Tell whether several new standalone hosts are proposed, and were not signed."""
+    """Tell whether several new standalone hosts are proposed, and nothing decided keeps them."""
     if not (
         hosts_are_to_be_bought(site)
         and is_open_to_proposal(site.answers, _HOSTS)
@@ -92,7 +95,11 @@ def _may_drop_second_host(design: Design, site: Entity) -> bool:
     ):
         return False
     signed = binding_signed_site(design, site.name)
-    return signed is None or signed.answers.get(_HOSTS) == 1
+    is_switch_decided = any(
+        topic_of_id(key) == SHARED_SWITCH and (not reply.sites or site.name in reply.sites)
+        for key, reply in design.own_words.replies.items()
+    )
+    return signed.answers.get(_HOSTS) == 1 if signed else not is_switch_decided
 
 
 def _uses_second_host(blueprint: Blueprint, site: str) -> bool:

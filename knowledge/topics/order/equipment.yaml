@@ -59,8 +59,9 @@
 - id: members-need-a-load-balancer
   en: >-
     A surviving server helps only if clients are led to it. A load balancer is therefore part of a web, SharePoint or
-    Dynamics farm, a DAG, and a pool of Skype for Business or RD Connection Brokers.
-  ja: サーバーが残っていても、クライアントがそこへ接続できなければ業務は継続しない。そのため、Web、SharePoint、Dynamics のファーム、DAG、Skype for Business と RD 接続ブローカーのプールには、ロード バランサーを含める。
+    Dynamics farm, a DAG, and a pool of Skype for Business or RD Connection Brokers. The only server at a recovery site
+    needs none: DNS leads the clients to it.
+  ja: サーバーが残っていても、クライアントがそこへ接続できなければ業務は継続しない。そのため、Web、SharePoint、Dynamics のファーム、DAG、Skype for Business と RD 接続ブローカーのプールには、ロード バランサーを含める。復旧先のサーバーが 1 台だけの場合は、ロード バランサーを置かず、DNS で接続先を切り替える。
   sources:
     - {id: exchange-load-balancing, section: Load balancing options in Exchange Server}
     - {id: rd-broker-high-availability, section: Configure DNS round-robin}

@@ -6,20 +6,24 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from facts.answers import GIVEN, Answer
 from facts.question_bank import Value
+from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import Area, Duty, Ownership, Part, PartKind, Place
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
+from knowledge.reasoning.resolved_answers import resolved_answers_of
 
 SMALL_SERVER = "one-small-server-beside-the-cluster"
 SHARING = "controller-server-holds-the-witness-shares"
 SHARE, OWN_DEVICE = "witness.share", "existing.witness_device"
+ON_NAS = "device"
 _STATES: Mapping[Value, Ownership] = {"yes": Ownership.OWNED, "no": Ownership.NEW}
 
 
 def outside_device_parts(
-    blueprint: Blueprint, site: str, answers: Mapping[str, Answer], parts: Iterable[Part]
+    blueprint: Blueprint, site: str, advice: Advice, parts: Iterable[Part]
 ) -> Iterator[Part]:
     """Yield a site's server for a controller, and a device for each place with witness shares."""
+    answers = resolved_answers_of(advice).sites[site]
     cluster, controller = blueprint.clusters_at(site)[0], answers[LOCAL_CONTROLLER].value
     duty = Duty.CONTROLLER
     server = Ownership.NEW if controller == ON_SERVER else Ownership.OWNED
@@ -27,7 +31,7 @@ def outside_device_parts(
         state = _STATES.get(answers[OWN_DEVICE].value)
         if not state and _is_stated_place(answers[SHARE], place, stretched=cluster.stretched):
             state = None if cluster.existing else Ownership.OWNED
-        on_nas = answers[SHARE].value == "device" and not has_dag
+        on_nas = _takes_nas(advice, site) and not has_dag
         may_share = not on_nas and state in (None, server)
         if may_share and controller_can_hold_shares(controller, place, has_dag=has_dag):
             duty = Duty.BOTH_IN_VMS if has_dag else Duty.BOTH
@@ -45,6 +49,17 @@ def outside_device_parts(
             state=server,
             of=duty,
         )
+
+
+def _takes_nas(advice: Advice, site: str) -> bool:
+    """Return whether a site's witness shares go on a NAS.
+
+    Only a cluster is asked for their place, but the answer also says what standalone hosts buy.
+    """
+    answers, design = resolved_answers_of(advice).sites[site], advice.design
+    written = {**design.site(site).answers, **design.proposed.get(f"site:{site}", {})}
+    is_bought = answers[OWN_DEVICE].value == "no"
+    return answers[SHARE].value == ON_NAS or (is_bought and written.get(SHARE) == ON_NAS)
 
 
 def share_places(blueprint: Blueprint, site: str, parts: Iterable[Part]) -> dict[Place, bool]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 
 from facts.answers import workload_answers
@@ -24,6 +24,7 @@ from knowledge.search.proposals.answers.protection import (
 )
 from knowledge.search.proposals.answers.site_loss import TARGET, has_stated_copy_preferences
 from knowledge.search.proposals.open_points import (
+    TWO_PLACES,
     Proposed,
     answers_with_proposals,
     hosts_are_to_be_bought,
@@ -209,11 +210,24 @@ def _is_only_controller_of_domain(design: Design, workload: Entity) -> bool:
     )
     beside = (
         answers_with_proposals(design, "site", other).get(LOCAL_CONTROLLER)
-        in (BESIDE_HOSTS if other.name == site else (*BESIDE_HOSTS, "add"))
+        in (
+            _second_controllers_at_home(design, other)
+            if other.name == site
+            else (*BESIDE_HOSTS, "add")
+        )
         and are_connected_in_same_domain(design, site, other.name)
         for other in design.sites
     )
     return not any(others) and not any(beside)
+
+
+def _second_controllers_at_home(design: Design, site: Entity) -> Collection[str]:
+    """Return the values of ``local_controller`` with which a lone controller needs no partner.
+
+    In a site of two buildings, the small server can be lost together with that controller.
+    """
+    is_stretched = answers_with_proposals(design, "site", site).get(TWO_PLACES) == "yes"
+    return ("outside",) if is_stretched else BESIDE_HOSTS
 
 
 def _must_survive_site_and_has_copy_site(design: Design, workload: Entity) -> bool:

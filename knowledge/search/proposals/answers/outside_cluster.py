@@ -12,6 +12,7 @@ from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.planning.beside_hosts.devices import (
+    ON_NAS,
     OWN_DEVICE,
     SHARE,
     controller_can_hold_shares,
@@ -34,7 +35,6 @@ from knowledge.search.proposals.open_points import (
 )
 from knowledge.search.proposals.signed_proposal import binding_signed_site
 
-ON_NAS = "device"
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
 _SIZES = ("host_memory", INSTALLED, "host_cores", "volume_gb", "s2d.drives", QUESTION)
 

@@ -42,7 +42,11 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
     if (signed := binding_signed_design(design)) is None:
         return
     optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
-    for own in signed_entities(design, signed):
+    entities = [*signed_entities(design, signed)]
+    lacks_partner = any(map(_has_given_up_outside_controller, entities))
+    for own in entities:
+        if lacks_partner and _is_lone_controller(own.was.answers):
+            continue
         was, now = own.was.answers, {**own.now.answers, **own.proposed}
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
         absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
@@ -54,6 +58,15 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
             if holds_after_edit(key, edited, is_workload=own.kind == "workload")
         }
         yield (own.kind, (own.now.name,) if own.now.name else ()), answers
+
+
+def _has_given_up_outside_controller(own: SignedEntity) -> bool:
+    was, now = (entity.answers.get("local_controller") for entity in (own.was, own.now))
+    return was in ("server", "add") and now == "listed"
+
+
+def _is_lone_controller(answers: Mapping[str, Value]) -> bool:
+    return answers.get("product") == CONTROLLER and is_unanswered(answers, "deployment")
 
 
 def _has_same_members_and_overrides(own: SignedEntity) -> bool:
