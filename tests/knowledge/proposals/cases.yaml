@@ -69,7 +69,7 @@
     sites: [{name: Branch, host_release: "2025", host_count: 2, witness: {azure: "no"}}]
     workloads: [{name: Files, site: Branch, product: file-server, guest_system: "2022"}]
   variants: [s2d, iscsi, standalone]
-  first: {shared_storage.s2d: "yes", witness.share: device}
+  first: {shared_storage.s2d: "yes"}
   decisions: {witness: usb-share}
 - name: twenty hosts
   by: [s2d-at-most-16-servers, one-cluster-before-two]

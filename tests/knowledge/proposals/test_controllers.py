@@ -11,24 +11,28 @@ DISASTER = {"disaster": {"outage": "4 h"}}
 
 
 def controllers(parts):
-    """The status, and the site of each running controller."""
+    """The status, and the site of each running controller: in lower case for a small server."""
     result = assess(sized_design(parts), AS_OF)
     blueprint = result.assessment.blueprint
     machines = [vm for workload in blueprint.workloads.values() for vm in workload.machines]
     assert not any(vm.is_replica for vm in machines)
-    return result.status, "".join(sorted(blueprint.clusters[vm.cluster].site for vm in machines))
+    sites = [blueprint.clusters[vm.cluster].site for vm in machines]
+    servers = (part for part in blueprint.infrastructure if part.kind == "small-server")
+    sites += (part.site.lower() for part in servers if part.of != "shares")
+    return result.status, "".join(sorted(sites))
 
 
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     ("parts", "sites"),
     [
-        ({"DC": DC}, "AA"),
+        ({"DC": DC}, "Aa"),
+        ({"DC": DC, "A": {"local_controller": "listed"}}, "AA"),
         ({"DC": DC | DISASTER, "B": {}}, "AB"),
-        ({"DC": DC, "DC2": DC}, "AA"),
+        ({"DC": DC, "DC2": DC}, "AAa"),
         ({"DC": DC | {"directory": {"outside": "yes"}}}, "A"),
         ({"DC": DC, "C": {}, "DC2": DC | {"site": "C"}}, "AC"),
-        ({"DC": DC, "C": {}, "DC2": DC | {"site": "C"}, "link": {"trust": "untrusted"}}, "AACC"),
+        ({"DC": DC, "C": {}, "DC2": DC | {"site": "C"}, "link": {"trust": "untrusted"}}, "ACac"),
         (
             {"DC": DC | DISASTER | {"instances": 2}, "C": {}, "DC2": DC | DISASTER | {"site": "C"}},
             "AAC",

@@ -94,7 +94,7 @@ def test_one_licensed_server_holds_the_controller_and_the_witness():
     ("answers", "expected", "warns"),
     [
         ({"local_controller": "outside"}, [("controller-and-shares", "owned")], False),
-        ({"local_controller": "listed"}, [("shares", "new")], True),
+        ({"local_controller": "listed", "wishes.witness": "file-share"}, [("shares", "new")], True),
         ({"local_controller": "listed", "witness.azure": "yes"}, [], True),
         ({"existing.witness_device": "yes"}, [("shares", "owned"), ("controller", "new")], False),
         ({"witness.share": "outside"}, [("shares", "owned"), ("controller", "new")], False),
@@ -186,7 +186,14 @@ def test_taking_adopting_and_signing_keep_the_result(answers):
             {"main": S2D, "second": {}, "app": DISASTER | {"guest_system": "linux"}},
             "Added domain controller",
         ),
-        ({"main": {"witness.two_places": "yes"}, "app": DISASTER}, "Server for the witness"),
+        ({"main": {"witness.two_places": "yes"}, "app": DISASTER}, "NAS for the witness"),
+        (
+            {
+                "main": {"witness.two_places": "yes", "wishes.witness": "file-share"},
+                "app": DISASTER,
+            },
+            "Server for the witness",
+        ),
     ],
 )
 def test_each_device_is_drawn_and_has_a_step_in_the_build_plan(answers, step):

@@ -121,8 +121,7 @@ def test_four_hosts_take_the_licences_of_three(answer, hosts):
     result = assessed("three-big-hosts", "name: Main,", f"name: Main,{answer}")
     assert [cluster.hosts for cluster in result.blueprint.clusters.values()] == [hosts]
     assert ordered(result, "windows-licence") == {
-        ("Main", "datacenter"): 3 * 64,
-        ("Main", "standard"): 16,
+        ("Main", "datacenter"): 3 * 64
     }  # the witness server
 
 
