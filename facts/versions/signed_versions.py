@@ -78,3 +78,23 @@ def without_versions_of_withdrawn_choices(design: Design) -> Design:
             break
         design = replace(design, signed=design.signed[:-1])
     return design
+
+
+def binding_signed_design(design: Design) -> Design | None:
+    """Return the design that was signed last, unless another variant was taken since."""
+    signature = design.signed[-1] if design.signed else None
+    # The oldest signatures cover neither machines nor an order.
+    if (
+        signature is None
+        or design.own_words.released == len(design.signed)
+        or not signature.assessed
+    ):
+        return None
+    return design_stored_in_signature(signature)
+
+
+def binding_signed_site(design: Design, name: str) -> Entity | None:
+    """Return a site with its signed answers, proposals included; None if no signature binds it."""
+    if binding_signed_design(design) is None:
+        return None
+    return site_as_last_signed(without_versions_of_withdrawn_choices(design), name)

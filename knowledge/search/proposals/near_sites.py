@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from facts.design import Design, Entity
+from facts.versions.signed_versions import binding_signed_design
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.guidance import figure
@@ -27,7 +28,7 @@ from knowledge.search.proposals.regrouping import (
     designs_with_sites_joined,
     joinable_site_pairs,
 )
-from knowledge.search.proposals.signed_proposal import binding_signed_design, signed_proposal
+from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.trials import MISSED
 
 _JOINING = "near-sites-form-one-cluster"

@@ -9,6 +9,7 @@ from dataclasses import replace
 from facts.design import Design, Entity
 from facts.question_bank import by_id
 from facts.sections.own_words import topic_of_id
+from facts.versions.signed_versions import binding_signed_site
 from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -31,7 +32,6 @@ from knowledge.search.proposals.open_points import (
     with_proposed_answers,
 )
 from knowledge.search.proposals.ranking import count_shortfalls, requirement_key
-from knowledge.search.proposals.signed_proposal import binding_signed_site
 from knowledge.search.trials import worse_than
 
 REPLACEMENT_HOST = "replacement-host"

@@ -11,11 +11,7 @@ from facts.adoption import effective_adopted_answers_by_entity
 from facts.answers import BLANKS
 from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value
-from facts.versions.signed_versions import (
-    design_stored_in_signature,
-    site_as_last_signed,
-    without_versions_of_withdrawn_choices,
-)
+from facts.versions.signed_versions import binding_signed_design
 from knowledge.search.proposals.answers.site_loss import propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
 from knowledge.search.proposals.taking import taken
@@ -48,26 +44,6 @@ class SignedEntity(NamedTuple):
     was: Entity
     now: Entity
     proposed: dict[str, Value]
-
-
-def binding_signed_design(design: Design) -> Design | None:
-    """Return the design that was signed last, unless another variant was taken since."""
-    signature = design.signed[-1] if design.signed else None
-    # The oldest signatures cover neither machines nor an order.
-    if (
-        signature is None
-        or design.own_words.released == len(design.signed)
-        or not signature.assessed
-    ):
-        return None
-    return design_stored_in_signature(signature)
-
-
-def binding_signed_site(design: Design, name: str) -> Entity | None:
-    """Return a site with its signed answers, proposals included; None if no signature binds it."""
-    if binding_signed_design(design) is None:
-        return None
-    return site_as_last_signed(without_versions_of_withdrawn_choices(design), name)
 
 
 def signed_proposal(design: Design) -> Proposed | None:

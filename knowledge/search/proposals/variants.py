@@ -9,6 +9,7 @@ from itertools import chain
 
 from facts.adoption import effective_adopted_answers_by_entity, without_adopted_or_proposed_answers
 from facts.design import Design
+from facts.versions.signed_versions import binding_signed_design
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.search.lasting_results import lasting
@@ -33,7 +34,6 @@ from knowledge.search.proposals.open_points import Proposed, with_proposed_answe
 from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.signed_proposal import (
-    binding_signed_design,
     design_before_signing,
     signed_proposal,
 )

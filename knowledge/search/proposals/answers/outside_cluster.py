@@ -10,6 +10,7 @@ from facts.environments import TESTING, environment_of
 from facts.hosts.memory import INSTALLED
 from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
+from facts.versions.signed_versions import binding_signed_site
 from knowledge.estate.blueprint.model import Blueprint, Role
 from knowledge.estate.planning.beside_hosts.devices import (
     ON_NAS,
@@ -33,7 +34,6 @@ from knowledge.search.proposals.open_points import (
     hosts_are_to_be_bought,
     is_unanswered,
 )
-from knowledge.search.proposals.signed_proposal import binding_signed_site
 
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
 _SIZES = ("host_memory", INSTALLED, "host_cores", "volume_gb", "s2d.drives", QUESTION)

@@ -10,6 +10,7 @@ from facts.question_bank import Value, by_id
 from facts.versions.recorded_choices import (
     Owner,
 )
+from facts.versions.signed_versions import binding_signed_design
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
@@ -17,7 +18,6 @@ from knowledge.search.proposals.open_points import (
 )
 from knowledge.search.proposals.signed_proposal import (
     SignedEntity,
-    binding_signed_design,
     signed_entities,
 )
 
