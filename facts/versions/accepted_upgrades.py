@@ -1,4 +1,4 @@
-"""The links and off-site storage that an earlier release ordered and that were signed.
+"""Links, off-site storage and load balancers that an earlier release ordered, once signed.
 
 Releases 1.6 and 1.7 ordered a faster link without storing its speed; only the signature shows it.
 """

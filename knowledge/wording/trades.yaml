@@ -35,6 +35,7 @@ site-loss.keep-local: {en: "No off-site backup.", ja: "遠隔地バックアッ�
 site-loss.keep-local.note: {en: "Unless one is arranged separately, all data of {whom} would be lost for good with the site.", ja: "別途用意しない限り、サイトが被災すると{whom}の全データを失い、復元できない。"}
 site-loss.keep-local.note.unnamed: {en: "All backups would be lost with the site. A replica does not replace them, because it repeats data corruption.", ja: "サイトが被災すると、すべてのバックアップを失う。レプリカにはデータ破損も複製されるため、バックアップの代わりにはならない。"}
 site-loss.use-existing: {en: "Use an existing off-site backup.", ja: "既設の遠隔地バックアップを使用する。"}
+site-loss.use-existing.note: {en: "It has to hold a full backup of every VM.", ja: "すべての仮想マシンのフル バックアップを保管できる容量が必要である。"}
 site-loss.copy-backup: {en: "Keep a copy of the backups away from the site.", ja: "バックアップの複製をサイト外に保管する。"}
 site-loss.copy-backup.note: {en: "The data of {whom} can then be restored after a disaster.", ja: "被災後も、{whom}のデータを復元できる。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}

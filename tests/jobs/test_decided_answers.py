@@ -123,7 +123,7 @@ def test_a_kept_option_holds_when_our_default_changes():
 @pytest.mark.parametrize(
     ("topic", "choice", "line"),
     [
-        ("site-loss", "keep-local", "offsite: {backup: yes}"),
+        ("site-loss", "copy-backup", "offsite: {backup: no}"),
         ("small-pool", "one-spare", "spare_hosts: 2"),
     ],
 )

@@ -11,10 +11,16 @@ from facts.answers import BLANKS, Answer
 from facts.design import Design
 from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
+from facts.sections.prices import Kind
+from facts.versions.accepted_upgrades import signed_quantity
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
-from knowledge.estate.blueprint.client_access import needs_balancer_at, needs_balancer_in_azure
+from knowledge.estate.blueprint.client_access import (
+    needs_balancer,
+    needs_balancer_at,
+    needs_balancer_in_azure,
+)
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -69,7 +75,7 @@ def with_infrastructure_parts(blueprint: Blueprint, advice: Advice) -> Blueprint
     for site, workloads in homes.items():
         answers = resolved_answers_of(advice).sites[site]
         parts += storage_parts(blueprint, site, answers, workloads)
-        parts += _load_balancer_parts(blueprint, site, answers)
+        parts += _load_balancer_parts(blueprint, site, answers, advice.design)
         parts += _usb_server_parts(blueprint, site)
         parts += _backup_store_parts(blueprint, site)
         parts += vendor_software_and_arbiter_parts(blueprint, site, answers, workloads)
@@ -88,7 +94,7 @@ def with_infrastructure_parts(blueprint: Blueprint, advice: Advice) -> Blueprint
 
 
 def _load_balancer_parts(
-    blueprint: Blueprint, site: str, answers: Mapping[str, Answer]
+    blueprint: Blueprint, site: str, answers: Mapping[str, Answer], design: Design
 ) -> Iterator[Part]:
     """Yield the load balancers that a site's farms share; two buildings have one each."""
     here = blueprint.machines_at(site)
@@ -98,6 +104,8 @@ def _load_balancer_parts(
             name for name in names if needs_balancer_at(blueprint, blueprint.workloads[name], site)
         )
     )
+    if not farms and signed_quantity(design, Kind.LOAD_BALANCER, site):
+        farms = tuple(sorted(name for name in names if needs_balancer(blueprint.workloads[name])))
     if not farms:
         return
     machines = [vm for vm in here if vm.workload in farms and vm.certain]
