@@ -137,11 +137,9 @@ def test_a_small_estate_gets_two_controllers_and_nothing_idle(seed):
 def test_what_was_signed_with_1_7_stays_also_after_an_edit(stem):
     design = released(f"needless/{stem}.signed")
     expected = dict(design.signed[-1].ordered)
-    # A load balancer is a corrected count, and is told as one.
-    told = [(key, expected.pop(key), "") for key in ["load-balancer// Far"] if key in expected]
     advice = assess(design).advice
     changes = changes_since_signing(advice, AS_OF)
-    assert (list(changes.reordered), bool(changes.answers)) == (told, False)
+    assert (list(changes.reordered), bool(changes.answers)) == ([], False)
     first, *others = design.workloads
     edited = replace(first, answers={**first.answers, "disk_gb": 101})
     for own in (advice, assess(replace(design, workloads=(edited, *others))).advice):
