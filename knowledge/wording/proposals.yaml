@@ -144,6 +144,9 @@ takes.replica-building: {en: "a failover by hand, and the second building to be 
 join.one-campus: {en: "form one campus cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのキャンパス クラスターを構成する"}
 join.one-stretched-cluster: {en: "form one stretched cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのストレッチ クラスターを構成する"}
 join.takes: {en: "It takes: {what}.", ja: "必要な条件: {what}。"}
+join.changed: {en: "a change of {what} from “{was}” to “{now}”", ja: "{what}の変更 (「{was}」から「{now}」へ)"}
+join.withdrawn: {en: "giving up “{was}” for {what}", ja: "{what}の指定「{was}」の取り消し"}
+join.barred: {en: "One cluster over {first} and {second} is not offered: a site that is cut off would lose quorum, and {names} must keep running then.", ja: "{first}と{second}を 1 つのクラスターにすると、孤立したサイトはクォーラムを失うため、孤立時も{names}を稼働させるという要件を満たさない。"}
 join.hosts: {en: "{count} identical hosts in each location", ja: "同じ構成のホスト (各拠点に {count} 台)"}
 join.campus: {en: "one Storage Spaces Direct pool with the Datacenter edition, and a round trip of 1 ms or less", ja: Datacenter エディションの記憶域スペース ダイレクトと 1 ms 以下の往復遅延}
 join.storage-replica: {en: "an array in each location, mirrored synchronously by Storage Replica with the Datacenter edition", ja: 記憶域レプリカ (Datacenter エディション) で同期する各拠点のストレージ装置}

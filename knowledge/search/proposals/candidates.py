@@ -41,6 +41,8 @@ from knowledge.search.proposals.pattern_choice import (
     ONE_HOST,
     answers_allow_pattern,
     choose_pattern_for_site,
+    pattern_specified_at_sending_site,
+    preferences_allow_two_hosts,
     preferred_storage_or_platform,
 )
 from knowledge.search.proposals.pattern_choice import STANDALONE as STANDALONE
@@ -106,11 +108,7 @@ def candidates(design: Design, as_of: str, own: OwnPatterns) -> Iterator[Candida
         branch_site_names(base),
         _recovery_sites_to_try_standalone(base),
     )
-    patterns = [
-        pattern
-        for pattern in design_patterns()
-        if leading and all(answers_allow_pattern(site, pattern) for site in leading)
-    ]
+    patterns = _patterns_to_compare(base, leading, lean)
     if all(_is_open_site_needing_no_cluster(design, site) for site in leading):
         patterns = [pattern for pattern in patterns if pattern.id == STANDALONE]
     only_copies = all(site.name in lean for site in leading)
@@ -121,6 +119,19 @@ def candidates(design: Design, as_of: str, own: OwnPatterns) -> Iterator[Candida
             yield Candidate(pattern, built, frozenset() if only_copies else lean, small)
     if not seen:
         yield Candidate(None, _with_pattern_at_open_sites(base, None, own), lean, small)
+
+
+def _patterns_to_compare(
+    design: Design, sites: Sequence[Entity], lean: Collection[str]
+) -> list[DesignPattern]:
+    """Return the patterns that all ``sites`` allow; a recovery cluster follows its main site."""
+    patterns = list(design_patterns()) if sites else []
+    for site in sites:
+        patterns = [pattern for pattern in patterns if answers_allow_pattern(site, pattern)]
+        follows = holds_copies_only(design, site) and site.name not in lean
+        if follows and (main := pattern_specified_at_sending_site(design, site)) in patterns:
+            patterns = [other for other in patterns if other == main or other.id == STANDALONE]
+    return patterns
 
 
 def sites_choosing_own_pattern(design: Design) -> list[str]:
@@ -345,8 +356,13 @@ def _may_be_standalone_recovery_site(design: Design, site: Entity) -> bool:
         and is_open_to_proposal(site.answers, "host_count")
         and answers_allow_pattern(site, pattern_named(STANDALONE))
         and preferred_storage_or_platform(site) in (None, STANDALONE)
-        and _count_machines_copied_to(design, site) <= figure(RECOVERY_SITE, "machines")
+        and not has_too_many_copies_for_standalone_hosts(design, site)
     )
+
+
+def has_too_many_copies_for_standalone_hosts(design: Design, site: Entity) -> bool:
+    """Tell whether a site receives so many VMs that a cluster is proposed for them."""
+    return _count_machines_copied_to(design, site) > figure(RECOVERY_SITE, "machines")
 
 
 def _count_machines_copied_to(design: Design, site: Entity) -> int:
@@ -468,15 +484,11 @@ def _vm_count_and_memory_fit_small_site(sizes: Sequence[float | None]) -> bool:
 def _answers_allow_two_host_s2d(design: Design, site: Entity) -> bool:
     """Tell whether a site's release and witness allow S2D on two hosts.
 
-    Two hosts need a witness and limit the resiliency. So a wish on either, or any override, rules
-    them out.
+    Two hosts need a witness and limit the resiliency, so a wish or override may rule them out.
     """
     answers = answers_with_proposals(design, "site", site)
     release = str(answers.get("host_release"))
     share = site.answers.get("witness.share", "outside")
-    wishes = (
-        site.answers.get(f"wishes.{topic}", "none") for topic in ("witness", "pool_resiliency")
-    )
     return (
         is_release(release)
         and is_release_in_range(release, guidance()[SMALL_ESTATE].applies["host"])
@@ -484,6 +496,5 @@ def _answers_allow_two_host_s2d(design: Design, site: Entity) -> bool:
             share in _USABLE_SHARES
             or (share == "other-site" and not must_run_when_isolated(design, site))
         )
-        and all(wish == "none" for wish in wishes)
-        and not site.overrides
+        and preferences_allow_two_hosts(site)
     )

@@ -261,15 +261,15 @@ def _should_propose_rdma(site: Entity, answers: Mapping[str, Value]) -> bool:
 def _should_propose_25_gbps_for_iscsi(
     site: Entity, answers: Mapping[str, Value], plan: Plan
 ) -> bool:
-    """Tell whether large hosts are bought for a proposed iSCSI array, which all clusters share."""
+    """Tell whether large hosts are bought for a new iSCSI array, which all clusters share."""
     iscsi = f"{STORAGE}iscsi"
-    proposed = answers.get(iscsi) == "yes" and is_open_to_proposal(site.answers, iscsi)
+    is_new = answers.get(iscsi) == "yes" and site.answers.get("existing.storage") != "yes"
     hosts = [
         _answers_with_cluster_sizes(answers, cluster)
         for cluster in fill_missing_sizes_from_group(plan)
     ] or [answers]
     wanted = (
-        proposed
+        is_new
         and hosts_are_to_be_bought(site)
         and any(map(_has_more_host_memory_than_small_estate, hosts))
     )

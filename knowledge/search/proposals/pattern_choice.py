@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from facts.answers import site_answers
-from facts.design import Entity
+from facts.design import Design, Entity
 from facts.question_bank import Value
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
+    hosts_are_to_be_bought,
     is_open_to_proposal,
     is_unanswered,
     storage_is_open,
@@ -17,6 +18,10 @@ from knowledge.search.proposals.open_points import (
 from knowledge.tables.design_patterns import DesignPattern, design_patterns
 
 STANDALONE, ONE_HOST = "standalone", "one-host"
+_FOR_TWO_HOSTS = {
+    "witness": ("none", "cloud", "file-share", "usb-share"),
+    "pool_resiliency": ("none", "nested-two-way-mirror", "nested-parity", "two-way-mirror"),
+}
 
 
 def preferred_storage_or_platform(site: Entity) -> Value | None:
@@ -27,6 +32,13 @@ def preferred_storage_or_platform(site: Entity) -> Value | None:
         *(site.answers.get(f"wishes.{topic}", "none") for topic in topics),
     ]
     return next((option for option in named if option != "none"), None)
+
+
+def preferences_allow_two_hosts(site: Entity) -> bool:
+    """Tell whether S2D on two hosts can have the preferred witness and resiliency."""
+    preferred = {topic: site.answers.get(f"wishes.{topic}", "none") for topic in _FOR_TWO_HOSTS}
+    preferred |= {override.decision: override.option for override in site.overrides}
+    return all(preferred[topic] in options for topic, options in _FOR_TWO_HOSTS.items())
 
 
 def choose_pattern_for_site(site: Entity, common: DesignPattern | None) -> DesignPattern | None:
@@ -48,6 +60,32 @@ def choose_pattern_for_site(site: Entity, common: DesignPattern | None) -> Desig
         if not pattern.beyond and answers_allow_pattern(site, pattern)
     )
     return max(fitting, key=suitability, default=None)
+
+
+def pattern_specified_at_sending_site(design: Design, site: Entity) -> DesignPattern | None:
+    """Return the new cluster storage of the only site that copies to this one, if it suits both.
+
+    A recovery site follows that storage whether it is proposed or specified.
+    """
+    senders = {workload.answers.get("site") for workload in design.workloads_copied_to(site.name)}
+    if len(senders) != 1 or None in senders or preferred_storage_or_platform(site):
+        return None
+    main = design.site(str(senders.pop()))
+    if storage_is_open(main) or not _are_new_and_alike(main, site):
+        return None
+    pattern = choose_pattern_for_site(main, None)
+    suits = pattern and pattern.id != STANDALONE and answers_allow_pattern(site, pattern)
+    return pattern if suits else None
+
+
+def _are_new_and_alike(main: Entity, recovery: Entity) -> bool:
+    return all(
+        hosts_are_to_be_bought(site) and site.answers.get("existing.storage") != "yes"
+        for site in (main, recovery)
+    ) and all(
+        recovery.answers.get(key) in (None, main.answers.get(key))
+        for key in ("host_release", "host_edition")
+    )
 
 
 def answers_allow_pattern(site: Entity, pattern: DesignPattern) -> bool:

@@ -33,6 +33,7 @@ from knowledge.search.proposals.ranking import (
     ranking_measures,
     sort_best_first,
 )
+from knowledge.search.proposals.regrouping import ReplacedAnswer
 from knowledge.search.proposals.search import Completer, rules_allow_pattern_storage_at_sites
 from knowledge.tables.design_patterns import DesignPattern
 
@@ -45,13 +46,14 @@ class Variant:
 
     ``pattern`` is empty where nothing about hosts and storage was left to propose. ``condition``
     names what the user would have to provide or confirm; such a variant is chosen unasked only if
-    it ``is_default``.
+    it ``is_default``. ``replaced`` are the answers that it cannot keep when it joins two sites.
     """
 
     pattern: str
     advice: Advice
     condition: str = ""
     is_default: bool = False
+    replaced: tuple[ReplacedAnswer, ...] = ()
 
     @property
     def key(self) -> str:

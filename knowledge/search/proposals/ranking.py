@@ -24,6 +24,7 @@ from knowledge.guidance import figure
 from knowledge.reasoning.inference.overrides import WITHOUT_EFFECT
 from knowledge.search.proposals.candidates import (
     RECOVERY_SITE,
+    has_too_many_copies_for_standalone_hosts,
     holds_copies_only,
     is_recovery_site,
     is_small_site,
@@ -275,14 +276,18 @@ def equipment_of_pattern(pattern: str) -> tuple[str, ...]:
 
 
 def recovery_sites_needing_a_cluster(advice: Advice) -> set[str]:
-    """Return the recovery sites with too many standalone hosts to run without a cluster."""
-    blueprint = blueprint_of(advice)
+    """Return the recovery sites with too many hosts or VMs to run without a cluster."""
+    design = advice.design
     return {
         cluster.site
-        for cluster in blueprint.clusters.values()
-        if not cluster.clustered
-        and (cluster.hosts or 0) > figure(RECOVERY_SITE, "most_hosts")
-        and is_recovery_site(advice.design, advice.design.site(cluster.site))
+        for cluster in blueprint_of(advice).clusters.values()
+        if not cluster.clustered and is_recovery_site(design, site := design.site(cluster.site))
+        if (cluster.hosts or 0) > figure(RECOVERY_SITE, "most_hosts")
+        or (
+            storage_is_open(site)
+            and site.answers.get("host_count") != 1
+            and has_too_many_copies_for_standalone_hosts(design, site)
+        )
     }
 
 

@@ -5,19 +5,29 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from itertools import chain, count
+from typing import NamedTuple
 
 from facts.answers import site_answers
 from facts.design import Design, Entity, Link, same_name
-from facts.hosts.memory import FOR_MACHINES, MEMORY_QUESTIONS, stated_host_memory_gb
+from facts.hosts.memory import MEMORY_QUESTIONS
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_ids_with_trait
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem, validated_name
+from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
-from knowledge.decisions import BLOCK_ARRAYS, VOLUME_COPIES
+from knowledge.decisions import VOLUME_COPIES
 from knowledge.estate.blueprint.model import BUILDING_NAMES, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.storage_parts import SECOND_STORAGE
-from knowledge.search.changes import with_edited_answers
+from knowledge.guidance import figure
+from knowledge.search.changes import Point, with_edited_answers
+from knowledge.search.proposals.answers.joined_site import (
+    ARRAYS,
+    answer_for_location,
+    answers_for_joined_site,
+    answers_to_keep,
+    has_existing_storage,
+)
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -25,6 +35,7 @@ from knowledge.search.proposals.open_points import (
     proposed_answers_for,
     storage_is_open,
 )
+from knowledge.search.proposals.taking import taken
 
 ONE_CAMPUS, ONE_STRETCHED, TWO_SITES = "one-campus", "one-stretched-cluster", "replica-building"
 JOINED = (ONE_CAMPUS, ONE_STRETCHED)
@@ -33,14 +44,35 @@ CAMPUS: dict[str, Value] = {TWO_PLACES: "yes", _ROUND_TRIP: "up-to-1"}
 Pair = tuple[str, str]
 """Two near sites; the first gives its name to the joined site."""
 _TARGET, _COPY_WISH, _REPLICATION = "second_copy.site", "wishes.second_copy", "places.replication"
-_ARRAYS = tuple(STORAGE + kind for kind in BLOCK_ARRAYS)
-_HOST_SIZES = ("host_cores", "s2d.drives", "s2d.drive_gb")
-_OF_ANY_SITE = ("role", "host_release")
+_JOINING, _MBPS = "near-sites-form-one-cluster", "replica_mbps"
 _OF_BOTH_BUILDINGS = ("host_release", "host_edition", "host_trust", "host_cores", *MEMORY_QUESTIONS)
 _DATACENTER: dict[str, Value] = {"host_edition": "datacenter"}
 
 
+class ReplacedAnswer(NamedTuple):
+    """A specified answer that one cluster over two sites cannot keep; ``now`` is None if void."""
+
+    point: Point
+    was: Value
+    now: Value | None
+
+
 def joinable_site_pairs(design: Design) -> list[Pair]:
+    """Return the pairs of sites whose distance, hosts and requirements allow one cluster."""
+    return [pair for pair in near_site_pairs(design) if not workloads_barring_join(design, pair)]
+
+
+def workloads_barring_join(design: Design, pair: Pair) -> list[str]:
+    """Return the workloads that must run while cut off; half a cluster would lose its quorum."""
+    return [
+        workload.name
+        for site in pair
+        for workload in design.workloads_at(site)
+        if workload.answers.get(SURVIVE_ISOLATION) == "yes"
+    ]
+
+
+def near_site_pairs(design: Design) -> list[Pair]:
     """Return the pairs of sites whose distance and hosts allow them to form one cluster."""
     pairs = []
     for link in design.links:
@@ -81,107 +113,93 @@ def is_undesigned_main_and_recovery_pair(design: Design, pair: Pair) -> bool:
         and storage_is_open(main)
         and is_open_to_proposal(main.answers, "host_count")
         and TWO_PLACES not in main.answers
-        and annex_states_nothing_else(main, annex)
+        and _annex_states_nothing_else(design, main, annex)
         and all(workload.answers.get("site") == main.name for workload in design.workloads)
     )
 
 
-def annex_states_nothing_else(main: Entity, annex: Entity) -> bool:
-    """Return whether the answers of the main site cover all that is stated about the annex."""
+def _annex_states_nothing_else(design: Design, main: Entity, annex: Entity) -> bool:
     return all(
-        key in _OF_ANY_SITE
-        or is_open_to_proposal(annex.answers, key)
-        or main.answers.get(key) == value
-        for key, value in annex.answers.items()
+        key == "host_release" or main.answers.get(key) == value
+        for key, value in answers_to_keep(design, annex).items()
     )
+
+
+def with_sites_joined(design: Design, pair: Pair) -> Design:
+    """Return the design in which the second site has become a location of the first."""
+    main, annex = map(design.site, pair)
+    site = with_edited_answers(main, answers_for_joined_site(design, main, annex))
+    if storage_is_open(site) and (round_trip := design.link(*pair).answers.get("round_trip")):
+        site = with_edited_answers(site, {_ROUND_TRIP: round_trip})  # rules out nearer platforms
+    return replace(
+        design,
+        sites=tuple(site if own is main else own for own in design.sites if own is not annex),
+        links=_links_after_joining(design, pair),
+        workloads=tuple(_workload_after_joining(design, own, pair) for own in design.workloads),
+    )
+
+
+def answers_replaced_by_joining(
+    design: Design, pair: Pair, joined: Design
+) -> tuple[ReplacedAnswer, ...]:
+    """Return the specified answers that no longer hold in the ``joined`` design."""
+    site = taken(joined).site(pair[0])
+    compared = [
+        ReplacedAnswer(
+            Point("site", (name,), key),
+            value,
+            answer_for_location(site, key, is_second=name == pair[1]),
+        )
+        for name in pair
+        for key, value in answers_to_keep(design, design.site(name)).items()
+    ]
+    compared += [
+        ReplacedAnswer(Point("workload", (own.name,), _COPY_WISH), own.answers[_COPY_WISH], None)
+        for own in design.workloads
+        if _COPY_WISH in own.answers and _COPY_WISH not in joined.workload(own.name).answers
+    ]
+    compared += _link_answers_before_and_after(design, pair, joined)
+    return tuple(answer for answer in compared if answer.was != answer.now)
+
+
+def _link_answers_before_and_after(
+    design: Design, pair: Pair, joined: Design
+) -> Iterator[ReplacedAnswer]:
+    """Yield the answers on the second site's links; the one inside the cluster has a minimum."""
+    main, annex = pair
+    if isinstance(mbps := design.link(*pair).answers.get(_MBPS), int):
+        yield ReplacedAnswer(Point("link", pair, _MBPS), mbps, max(mbps, figure(_JOINING, "mbps")))
+    for other in (site.name for site in joined.sites if site.name != main):
+        for key, value in design.link(annex, other).answers.items():
+            now = joined.link(main, other).answers.get(key, by_id("link")[key].default)
+            yield ReplacedAnswer(Point("link", (annex, other), key), value, now)
 
 
 def designs_with_sites_joined(
     design: Design, pair: Pair, best: Advice
 ) -> Iterator[tuple[str, Design]]:
-    """Yield each design that makes one site of two, with its condition; the least change first."""
-    main, annex = map(design.site, pair)
+    """Yield the joined design with each way to span its storage; the least change first."""
+    joined = with_sites_joined(design, pair)
+    site = joined.site(pair[0])
     workloads = tuple(
-        _workload_after_joining(workload, pair, best) for workload in design.workloads
+        with_edited_answers(workload, {"survive.site": "yes"})
+        if workload.answers.get("site") == site.name
+        and "survive.site" in proposed_answers_for(best.design, "workload", workload.name)
+        else workload
+        for workload in joined.workloads
     )
-    merged = replace(design, links=_links_after_joining(design, pair), workloads=workloads)
-    wishes = {
-        workload.answers.get(_COPY_WISH)
-        for workload in design.workloads
-        if workload.answers.get("site") in pair
-    }
-    site = with_edited_answers(main, _answers_for_joined_site(main, annex))
-    if storage_is_open(site) and (round_trip := design.link(*pair).answers.get("round_trip")):
-        site = with_edited_answers(
-            site, {_ROUND_TRIP: round_trip}
-        )  # it rules out the nearer platforms
-    by_array = not wishes.isdisjoint(copy_kind_ids_with_trait(CopyTrait.NEEDS_ARRAYS))
+    by_array = _prefers_mirrored_arrays(design, pair, site)
     for condition, answers in _storage_choices_for_two_locations(site, by_array=by_array):
-        sites = (
-            with_edited_answers(site, answers) if other is main else other for other in design.sites
-        )
-        yield condition, replace(merged, sites=tuple(s for s in sites if s is not annex))
+        sites = (with_edited_answers(own, answers) if own is site else own for own in joined.sites)
+        yield condition, replace(joined, sites=tuple(sites), workloads=workloads)
 
 
-def _answers_for_joined_site(main: Entity, annex: Entity) -> dict[str, Value | None]:
-    """Return the answers that change when the main site takes in the annex; None removes one."""
-    answers: dict[str, Value | None] = {TWO_PLACES: "yes"}
-    answers |= dict(zip(BUILDING_NAMES, (main.name, annex.name), strict=True))
-    answers |= _host_answers_for_joined_site(main, annex)
-    if main.answers.get("wishes.witness") == "disk":  # it would stand in one of the locations
-        answers["wishes.witness"] = None
-    answers |= _existing_storage_answers_for_joined_site(main, annex)
-    return answers
-
-
-def _host_answers_for_joined_site(main: Entity, annex: Entity) -> dict[str, Value | None]:
-    """Return the answers on the size, number and release of the joined site's hosts.
-
-    Both locations get the same hosts: the larger of the two counts, and the smaller of the sizes.
-    """
-
-    def stated_numbers(question: str) -> list[int]:
-        values = (site.answers.get(question) for site in (main, annex))
-        return [value for value in values if isinstance(value, int)]
-
-    answers: dict[str, Value | None] = {
-        key: min(stated_numbers(key)) for key in _HOST_SIZES if stated_numbers(key)
-    }
-    if sized := [site for site in (main, annex) if _host_memory_for_vms_gb(site)]:
-        smaller = min(sized, key=_host_memory_for_vms_gb)
-        answers |= {key: smaller.answers.get(key) for key in MEMORY_QUESTIONS}
-    if hosts := stated_numbers("host_count"):
-        answers["host_count"] = min(2 * max(hosts), by_id("site")["host_count"].most)
-    if is_open_to_proposal(main.answers, "host_release") and "host_release" in annex.answers:
-        answers["host_release"] = annex.answers["host_release"]
-    return answers
-
-
-def _existing_storage_answers_for_joined_site(main: Entity, annex: Entity) -> dict[str, Value]:
-    """Return the answers that say whether the annex already has an array for the joined site.
-
-    If the main site's storage is open, it takes the kind of the annex's array. The result is empty
-    if neither site has storage yet.
-    """
-    owned = [
-        kind
-        for kind in _ARRAYS
-        if _has_existing_storage(annex) and annex.answers.get(kind) == "yes"
-    ]
-    if owned and storage_is_open(main):
-        return {owned[0]: "yes", SECOND_STORAGE: "yes"}
-    if _has_existing_storage(main) or _has_existing_storage(annex):
-        shared = any(main.answers.get(kind) == "yes" for kind in owned)
-        return {SECOND_STORAGE: "yes" if shared else "no"}
-    return {}
-
-
-def _host_memory_for_vms_gb(site: Entity) -> int:
-    return stated_host_memory_gb(site_answers(site), FOR_MACHINES) or 0
-
-
-def _has_existing_storage(site: Entity) -> bool:
-    return site.answers.get("existing.storage", site.answers.get("standing")) == "yes"
+def _prefers_mirrored_arrays(design: Design, pair: Pair, joined: Entity) -> bool:
+    """Tell whether a workload asks for them, or new FC arrays are mirrored as proposed ones."""
+    wishes = {own.answers.get(_COPY_WISH) for name in pair for own in design.workloads_at(name)}
+    return not wishes.isdisjoint(copy_kind_ids_with_trait(CopyTrait.NEEDS_ARRAYS)) or (
+        joined.answers.get(f"{STORAGE}fc-san") == "yes" and not has_existing_storage(joined)
+    )
 
 
 def _storage_choices_for_two_locations(
@@ -192,7 +210,7 @@ def _storage_choices_for_two_locations(
     if storage_is_open(site):
         yield ONE_STRETCHED, {}  # first, because a campus cluster needs a shorter link than stated
         yield ONE_CAMPUS, CAMPUS
-    elif any(given.get(kind) == "yes" for kind in _ARRAYS):
+    elif any(given.get(kind) == "yes" for kind in ARRAYS):
         ways: list[dict[str, Value]] = [
             {_REPLICATION: "storage-replica", **_DATACENTER},
             {_REPLICATION: "array"},
@@ -217,7 +235,7 @@ def _links_after_joining(design: Design, pair: Pair) -> tuple[Link, ...]:
     return tuple(links.values())
 
 
-def _workload_after_joining(workload: Entity, pair: Pair, best: Advice) -> Entity:
+def _workload_after_joining(design: Design, workload: Entity, pair: Pair) -> Entity:
     """Return a workload as it is once the second site has become a location of the first."""
     main, annex = pair
     answers: dict[str, Value | None] = {
@@ -225,15 +243,12 @@ def _workload_after_joining(workload: Entity, pair: Pair, best: Advice) -> Entit
         for key, value in workload.answers.items()
         if value == annex and by_id("workload")[key].kind == "site"
     }
-    if workload.answers.get("site") in pair:
-        if workload.answers.get(_TARGET, main) in pair:
-            answers[_TARGET] = (
-                "none" if _other_sites_exist_without_recovery_role(best.design, pair) else None
-            )
-            if workload.answers.get(_COPY_WISH) in VOLUME_COPIES:
-                answers[_COPY_WISH] = None
-        if "survive.site" in proposed_answers_for(best.design, "workload", workload.name):
-            answers["survive.site"] = "yes"
+    if workload.answers.get("site") in pair and workload.answers.get(_TARGET, main) in pair:
+        answers[_TARGET] = (
+            "none" if _other_sites_exist_without_recovery_role(design, pair) else None
+        )
+        if workload.answers.get(_COPY_WISH) in VOLUME_COPIES:
+            answers[_COPY_WISH] = None
     return with_edited_answers(workload, answers)
 
 
@@ -318,6 +333,6 @@ def _answers_by_building(site: Entity) -> tuple[dict[str, Value], dict[str, Valu
     if first.pop(SECOND_STORAGE, None) == "yes":
         second |= {
             "existing.storage": "yes",
-            **{key: first[key] for key in _ARRAYS if key in first},
+            **{key: first[key] for key in ARRAYS if key in first},
         }
     return first, second

@@ -8,7 +8,7 @@ a large site, once a cluster meets every requirement.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain, islice
 
 from facts.adoption import without_adopted_or_proposed_answers
@@ -59,6 +59,7 @@ from knowledge.search.proposals.regrouping import (
     ONE_STRETCHED,
     TWO_SITES,
     Pair,
+    answers_replaced_by_joining,
     design_with_second_building_as_site,
     designs_with_sites_joined,
     is_undesigned_main_and_recovery_pair,
@@ -345,7 +346,9 @@ def _best_variant_with_sites_joined(advice: Advice, pair: Pair) -> Variant | Non
                     found.append(variant)
         return min(found, key=faults, default=None)
 
-    return advice.once(f"one cluster over {pair}", search)
+    if (best := advice.once(f"one cluster over {pair}", search)) is None:
+        return None
+    return replace(best, replaced=answers_replaced_by_joining(advice.design, pair, best.design))
 
 
 def _variant_with_replica_in_second_building(

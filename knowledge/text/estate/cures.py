@@ -29,6 +29,7 @@ from knowledge.text.estate.capacity import first_names_and_count_of_rest
 from knowledge.text.estate.lost_protection import lost_method_or_worse_recovery_text
 from knowledge.text.estate.method_names import method_addition_phrases, method_label
 from knowledge.text.estate.one_cluster import (
+    barred_join_sentences,
     join_sites_instruction,
     join_sites_prerequisites_sentence,
 )
@@ -89,6 +90,8 @@ def _full_cure_text(
 ) -> str:
     texts = [*_daily_change_advice(row, language)]
     texts.append(_cure_text_with_result(advice, row, cure, language, naming))
+    if cure.relaxes:
+        texts += barred_join_sentences(advice.design, row, language, naming)
     if with_side_effects:
         texts += side_effect_sentences(advice, row, cure, language, naming)
     names = (noted_name(noted, language) for noted in cure.drawbacks)
@@ -154,6 +157,7 @@ def cure_text_without_effects(
                 "change.relax", language, changes=_relaxed_limit_text(cure.changes[-1], language)
             )
         )
+        texts += barred_join_sentences(advice.design, row, language, naming)
     return join_sentences(texts, language)
 
 

@@ -4,10 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from facts.design import Design
+from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.proposals.variant_search import OneCluster
+from knowledge.search.proposals.near_sites import barred_joins_for_miss
+from knowledge.search.proposals.variant_search import OneCluster, Variant
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import Naming
+from knowledge.text.estate.capacity import first_names_and_count_of_rest
+from knowledge.text.explanation import answer_text
+from knowledge.text.search.changes import question_label_with_subject
 from knowledge.text.sentences import join_phrases_for_table_cell
 
 
@@ -28,6 +35,7 @@ def join_sites_prerequisites_sentence(joined: OneCluster, language: str) -> str:
     if not any(cluster.is_campus_cluster for cluster in clusters):
         needs.append(phrase("proposals.join.line", language))
     needs.append(phrase("proposals.takes.witness", language))
+    needs += replaced_answer_phrases(joined.variant, language)
     return phrase(
         "proposals.join.takes",
         language,
@@ -42,3 +50,27 @@ def two_location_cluster_prerequisites(cluster: Cluster, language: str) -> Itera
     kind = "campus" if cluster.is_campus_cluster else cluster.storage.replication
     yield phrase(f"proposals.join.{kind.removesuffix('-asynchronous')}", language)
     yield phrase("proposals.join.network", language)
+
+
+def replaced_answer_phrases(variant: Variant, language: str) -> Iterator[str]:
+    """Yield a phrase for each specified answer that a variant changes by joining two sites."""
+    for point, was, now in variant.replaced:
+        question = point.question_definition
+        fields = {
+            "what": question_label_with_subject(point, language),
+            "was": answer_text(question, was, language),
+        }
+        if now is None:
+            yield phrase("proposals.join.withdrawn", language, **fields)
+        else:
+            fields["now"] = answer_text(question, now, language)
+            yield phrase("proposals.join.changed", language, **fields)
+
+
+def barred_join_sentences(
+    design: Design, row: Row, language: str, naming: Naming | None
+) -> Iterator[str]:
+    """Yield why one cluster over two near sites is no fix for a missed row."""
+    for (first, second), names in barred_joins_for_miss(design, row).items():
+        whom = naming(names) if naming else first_names_and_count_of_rest(names, language)
+        yield phrase("proposals.join.barred", language, first=first, second=second, names=whom)

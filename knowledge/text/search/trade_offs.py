@@ -37,7 +37,10 @@ from knowledge.text.estate.assessment import (
     subject_names_of_rows,
 )
 from knowledge.text.estate.machine_sets import display_name_for_subjects
-from knowledge.text.estate.one_cluster import two_location_cluster_prerequisites
+from knowledge.text.estate.one_cluster import (
+    replaced_answer_phrases,
+    two_location_cluster_prerequisites,
+)
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.explanation import answer_text
 
@@ -91,6 +94,7 @@ def _prerequisite_details_of_conditional_variant(variant: Variant, language: str
     for cluster in blueprint.clusters.values() if variant.condition == ONE_STRETCHED else ():
         if cluster.stretched:
             yield from two_location_cluster_prerequisites(cluster, language)
+    yield from replaced_answer_phrases(variant, language)
     for site in variant.design.sites:
         for question in _FIGURES_OF_OFFERS.get(variant.condition, ()):
             if (value := stated_number_or_none(site.answers.get(question, ""))) is not None:

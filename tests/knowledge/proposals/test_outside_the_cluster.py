@@ -113,7 +113,8 @@ def test_one_answer_owns_or_refuses_a_server(answers, expected, warns):
     [
         ({}, {}, ["Recovery"], False),
         ({"local_controller": "listed"}, {}, [], False),
-        ({}, {"host_memory": 128}, [], True),
+        ({}, {"host_memory": 128}, ["Recovery"], False),
+        ({}, {"host_memory": 128, "host_count": 1}, [], True),
     ],
 )
 def test_a_second_site_with_room_gets_the_controller(main, second, added, has_server):

@@ -111,13 +111,37 @@ def _calculate_host_count_and_size(
     terms, plan = _terms_and_plan_with_room_for_cache(site, batches, terms, answers, stated, count)
     if stated:
         return media | _plan_answer_if_changed(plan, stated)
-    if bought and terms.wanted == Wanted() and (models := _host_models_from_answers(main)):
-        plan = plan_with_main_site_models(models, plan, batches, terms, fixed=count is not None)
+    if bought and (models := _host_models_from_answers(main)):
+        # Sized as if no size were specified, so that naming a proposed size changes nothing.
+        free = replace(terms, wanted=Wanted())
+        own = (
+            plan if terms.wanted == free.wanted else _plan_for_hosts(batches, free, answers, count)
+        )
+        shared = plan_with_main_site_models(models, own, batches, free, fixed=count is not None)
+        plan = shared if _has_wanted_sizes(shared, terms.wanted) else plan
     if not bought:
         plan = tuple(PlannedCluster(cluster.group, cluster.hosts) for cluster in plan)
     if _must_be_answered_as_cluster_plan(plan, batches):
         return {**media, QUESTION: format_cluster_plan(plan)}
     return media | _unanswered_host_figures(site, plan[0], count)
+
+
+def _plan_for_hosts(
+    batches: list[Batch], terms: Terms, answers: Mapping[str, Value], count: int | None
+) -> Plan:
+    if count is None:
+        return plan_for_open_host_count(batches, terms, answers)
+    return plan_for_stated_host_count(batches, terms, answers, count)
+
+
+def _has_wanted_sizes(plan: Plan, wanted: Wanted) -> bool:
+    return not wanted.sockets and all(
+        wanted.cores in (None, cluster.cores)
+        and wanted.memory_gb in (None, cluster.memory_gb)
+        and wanted.drives in (None, cluster.drives)
+        and wanted.drive_gb in (None, cluster.drive_gb)
+        for cluster in plan
+    )
 
 
 def _terms_and_plan_with_room_for_cache(
@@ -137,9 +161,7 @@ def _terms_and_plan_with_room_for_cache(
     def plan_on(terms: Terms) -> Plan:
         if stated:
             return plan_with_open_sizes_filled(batches, terms, stated)
-        if count is None:
-            return plan_for_open_host_count(batches, terms, answers)
-        return plan_for_stated_host_count(batches, terms, answers, count)
+        return _plan_for_hosts(batches, terms, answers, count)
 
     plan = plan_on(terms)
     installed_gb = stated_host_memory_gb(site.answers, INSTALLED)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from facts.cluster_plan import QUESTION
 from facts.design import Design, Entity
 from facts.environments import TESTING, environment_of
-from facts.hosts.memory import INSTALLED
+from facts.hosts.memory import FOR_MACHINES, INSTALLED, stated_host_memory_gb
 from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
 from facts.versions.signed_versions import binding_signed_site
@@ -158,5 +158,22 @@ def _sites_with_room(design: Design, blueprint: Blueprint, home: Entity) -> Iter
         name = site.name
         is_used = name in linked or design.workloads_at(name) or design.workloads_copied_to(name)
         is_owned = "servers" in blueprint.terms.for_site(name).owned
-        if is_used and not is_owned and _is_open(site, LOCAL_CONTROLLER, *_SIZES):
+        if is_used and not is_owned and _can_take_controller(blueprint, site):
             yield site
+
+
+def _can_take_controller(blueprint: Blueprint, site: Entity) -> bool:
+    """Tell whether a site's hosts are still to be sized, or each holds all its VMs and one more."""
+    if _is_open(site, LOCAL_CONTROLLER, *_SIZES):
+        return True
+    if not _is_open(site, LOCAL_CONTROLLER, "host_count", "volume_gb", QUESTION):
+        return False
+    memory_gb = stated_host_memory_gb(site.answers, FOR_MACHINES)
+    if memory_gb is None or any(cluster.clustered for cluster in blueprint.clusters_at(site.name)):
+        return True
+    peers = blueprint.controllers_of_site_domain(site.name)
+    others = (
+        vm for vm in blueprint.machines_at(site.name) if vm not in blueprint.added_controllers
+    )
+    controller_gb = min((vm.size.memory or 0 for vm in peers), default=0)
+    return controller_gb + sum(vm.size.memory or 0 for vm in others) <= memory_gb

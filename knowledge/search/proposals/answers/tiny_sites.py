@@ -27,7 +27,7 @@ from knowledge.search.proposals.open_points import (
 TINY_SITE = "tiny-site-takes-an-ordinary-switch"
 SPEED, ORDINARY = "adapters_speed", "below-10"
 _OUTAGE = "tolerated.outage"
-_NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network", "wishes.network")
+_NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network")
 
 
 def propose_1_gbps_network_if_tiny(advice: Advice, site: Entity) -> dict[str, Value]:
@@ -62,6 +62,7 @@ def _network_is_open(site: Entity) -> bool:
     return (
         hosts_are_to_be_bought(site)
         and (storage_is_open(site) or is_open_to_proposal(site.answers, "host_count"))
+        and site.answers.get("wishes.network_pattern", "none") in ("none", "converged")
         and not any(departs("site", site.answers, key) for key in planned)
     )
 
