@@ -58,6 +58,7 @@ MAY_NAME_A_COPY = {
         "knowledge/search/proposals/answers/azure_instead.py",
         "knowledge/search/proposals/answers/protection.py",
         "knowledge/search/proposals/answers/tiny_sites.py",
+        "knowledge/search/proposals/near_sites.py",
         "knowledge/search/proposals/offers.py",
         "knowledge/search/proposals/restores.py",
         "knowledge/search/proposals/variant_search.py",
