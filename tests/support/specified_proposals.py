@@ -100,4 +100,7 @@ def differences_when_specified(
     """What differs, with its count before and after, once the design has one more answer."""
     specified = recommended(design_with_changes(design, [change]), advice.as_of, advice)
     before, after = status_and_hardware(advice), status_and_hardware(specified)
+    if change[0].question == "witness.share":  # a specified device counts as owned
+        for counts in (before, after):
+            del counts[change[0].label, "witness-nas"]
     return {key: (before[key], after[key]) for key in before | after if before[key] != after[key]}

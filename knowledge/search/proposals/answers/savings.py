@@ -31,7 +31,13 @@ def with_sql_standard(protection: Proposed, judge: Judge) -> Proposed:
 
 def with_single_standbys(protection: Proposed, judge: Judge) -> Proposed:
     """Add one standby in place of each farm that would stand on a single recovery host."""
-    return _with_saving(protection, judge, {_STANDBYS: 1}, suits=_needs_no_second_standby)
+    return _with_saving(
+        protection,
+        judge,
+        {_STANDBYS: 1},
+        suits=_needs_no_second_standby,
+        holds=_is_standby_on_only_host,
+    )
 
 
 def _with_saving(
@@ -40,8 +46,12 @@ def _with_saving(
     answers: Mapping[str, Value],
     *,
     suits: Callable[[Advice, Workload], bool],
+    holds: Callable[[Advice, str], bool] | None = None,
 ) -> Proposed:
-    """Add the answers for each workload that they suit, unless a requirement suffers."""
+    """Add the answers for each workload that they suit, unless a requirement suffers.
+
+    ``holds`` has to be true of each workload once it has the answers.
+    """
     before = judge(protection)
     names = {
         name
@@ -51,7 +61,9 @@ def _with_saving(
     while names:
         entities = (f"workload:{name}" for name in sorted(names))
         cheaper = protection | {key: {**protection.get(key, {}), **answers} for key in entities}
-        if not (harmful := _harmful_savings(before, judge(cheaper), names)):
+        after = judge(cheaper)
+        unfounded = {name for name in names if holds and not holds(after, name)}
+        if not (harmful := unfounded or _harmful_savings(before, after, names)):
             return cheaper
         names -= harmful
     return protection
@@ -97,13 +109,19 @@ def _may_take_standard(advice: Advice, workload: Workload) -> bool:
 
 
 def _needs_no_second_standby(advice: Advice, workload: Workload) -> bool:
-    """Tell whether one server carries a farm's load, and its standbys would share one host."""
+    """Tell whether one server carries a farm's load, and its standbys have no cluster."""
     if workload.deployment != FARM or preferred_copy_kinds(advice.design.workload(workload.name)):
         return False  # a copy that the user chose is built as the table of methods showed it
     standbys = workload.machines_in_roles(Role.STANDBY)
     members = workload.machines_in_roles(Role.MEMBER)
     return (
         len(standbys) > 1
-        and blueprint_of(advice).clusters[standbys[0].cluster].hosts == 1
+        and not blueprint_of(advice).clusters[standbys[0].cluster].clustered
         and sum(vm.origin is not Origin.PROPOSED for vm in members) == 1
     )
+
+
+def _is_standby_on_only_host(advice: Advice, name: str) -> bool:
+    blueprint = blueprint_of(advice)
+    standbys = blueprint.workloads[name].machines_in_roles(Role.STANDBY)
+    return all(blueprint.clusters[vm.cluster].hosts == 1 for vm in standbys)
