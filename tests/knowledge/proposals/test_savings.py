@@ -144,7 +144,10 @@ def test_the_stretched_cluster_is_chosen_where_it_alone_meets_the_limits():
         ("round_trip: up-to-5, ", ""),
         ("10000", "100"),
         ("30 min", "4 h"),
-        ("dr, host_release: 2025, witness: {azure: yes}", "dr, witness: {azure: no}"),
+        (
+            "dr, host_release: 2025, witness: {azure: yes}",
+            "dr, host_release: 2025, witness: {azure: no}",
+        ),
         ("product: other,", "product: other, wishes: {second_copy: storage-replica},"),
     ],
 )
