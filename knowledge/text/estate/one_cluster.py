@@ -14,7 +14,6 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import Naming
 from knowledge.text.estate.capacity import first_names_and_count_of_rest
 from knowledge.text.explanation import answer_text
-from knowledge.text.search.changes import question_label_with_subject
 from knowledge.text.sentences import join_phrases_for_table_cell
 
 
@@ -57,7 +56,9 @@ def replaced_answer_phrases(variant: Variant, language: str) -> Iterator[str]:
     for point, was, now in variant.replaced:
         question = point.question_definition
         fields = {
-            "what": question_label_with_subject(point, language),
+            "what": phrase(
+                "inquiry.point.of", language, label=question.label[language], who=point.label
+            ),
             "was": answer_text(question, was, language),
         }
         if now is None:
