@@ -23,6 +23,7 @@ from knowledge.decisions import (
     SITE_RECOVERY,
     VENDOR_COPIES,
 )
+from knowledge.estate.blueprint.client_access import FARM
 from knowledge.estate.blueprint.model import (
     CONTROLLER,
     HYPER_V_REPLICA,
@@ -311,9 +312,13 @@ def _edits_for_site_loss_method(
         edits |= dict.fromkeys(_OF_A_REPLICA)
     if method == BACKUP_RESTORE and chosen_method(workload, Event.HOST) == HOST_CLUSTER:
         edits["second_copy.site"] = None  # it belongs to the copy that the restore replaces
+    capable = deployments_with_own_replication(design, entity) if method == "application" else []
+    if capable[:1] == [FARM] and len(workload.stated_members) == 1:
+        # One server carries the load, so one standby is proposed; the table has to show that.
+        edits["second_copy.instances"] = entity.answers.get("second_copy.instances", 1)
     if is_guest_level_method(chosen_method(workload, Event.HOST)):
         return edits
-    if method == "application" and (capable := deployments_with_own_replication(design, entity)):
+    if capable:
         if entity.answers.get(DEPLOYMENT) not in capable:
             edits[DEPLOYMENT] = None
         if entity.answers.get(_GUEST_WISH) == "nothing":

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from knowledge.search.changes import changes_at_site, design_with_changes
+from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.proposals.variants import recommended
 from tests.support.open_estates import clusters, estate, machines, proposed, with_recovery_site
 from tests.support.sized_designs import AS_OF
@@ -14,10 +14,6 @@ from tests.support.specified_proposals import (
     open_estate,
     proposed_values,
 )
-
-OWN_COPY = ("workload", "Core", "wishes.second_copy", "application")
-KNOWN_GAPS = {16: {OWN_COPY}, 21: {OWN_COPY}}
-"""That preference also sets a file server's deployment, and gives a farm two standbys."""
 
 
 def offenders(seed, count=None):
@@ -40,8 +36,14 @@ def test_some_proposed_values_of_each_kind_of_estate(seed):
 @pytest.mark.long_repeats(keep_every=11)
 @pytest.mark.parametrize("seed", range(25))
 def test_every_proposed_value(seed):
-    found = offenders(seed)
-    assert set(found) == KNOWN_GAPS.get(seed, set()), found
+    assert not offenders(seed)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", [16, 21], ids=["file server", "farm"])
+def test_preferring_the_proposed_replication_of_a_product(seed):
+    design, wish = open_estate(seed), Point("workload", ("Core",), "wishes.second_copy")
+    assert not differences_when_specified(design, recommended(design, AS_OF), (wish, "application"))
 
 
 @pytest.mark.sweep_repeats

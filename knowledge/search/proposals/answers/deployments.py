@@ -9,7 +9,8 @@ from facts.answers import departs, resolve, workload_answers
 from facts.design import Design, Entity
 from facts.question_bank import PROPOSE, UNKNOWN, Value
 from knowledge.decisions import layer_from_pair
-from knowledge.guidance import guidance
+from knowledge.estate.planning.reader import stated_number_or_none
+from knowledge.guidance import figure, guidance
 from knowledge.search.proposals.open_points import (
     Proposed,
     answers_with_proposals,
@@ -150,14 +151,27 @@ def _answers_implied_by_preferences(design: Design, workload: Entity) -> Mapping
     if answers.get("product") == "other":
         return _OF_ANY_APPLICATION.get("application" if own_copy else layer, {})
     if own_copy:
-        deployment = next(iter(deployments_with_own_replication(design, workload)), "")
-        target = answers_with_proposals(design, "workload", workload).get("second_copy.site")
-        # the partner stands at the other site, so one server here will do
-        alone = target not in (None, "none") and len(workload.machines) <= 1
-        alone &= deployment not in deployments_providing_method(design, workload, BALANCERS[0])
-        alone &= not (deployment == "dag" and prefers_two_local_members(design, workload))
-        return {DEPLOYMENT: deployment, **({"instances": 1} if alone else {})} if deployment else {}
+        return _answers_for_own_replication(design, workload)
     if layer in ("none", "nothing"):
         return {}
     deployment = next(iter(deployments_providing_method(design, workload, layer)), "")
     return {DEPLOYMENT: deployment} if deployment else {}
+
+
+def _answers_for_own_replication(design: Design, workload: Entity) -> Mapping[str, Value]:
+    """Return the deployment in which a product replicates itself, and its local servers."""
+    deployment, *others = deployments_with_own_replication(design, workload) or [""]
+    rto = stated_number_or_none(workload.answers.get("tolerated.outage", ""))
+    if rto is not None and rto < figure("restart-within-five-minutes", "longest_s"):
+        # A restart is too slow, so the deployment has to protect within the site as well.
+        local = deployments_providing_method(design, workload, "application")
+        local |= deployments_providing_method(design, workload, "guest-cluster")
+        best = next((own for own in (deployment, *others) if local.get(own) == "recommended"), "")
+        if best in others:
+            return {DEPLOYMENT: best}
+    target = answers_with_proposals(design, "workload", workload).get("second_copy.site")
+    # the partner stands at the other site, so one server here will do
+    alone = target not in (None, "none") and len(workload.machines) <= 1
+    alone &= deployment not in deployments_providing_method(design, workload, BALANCERS[0])
+    alone &= not (deployment == "dag" and prefers_two_local_members(design, workload))
+    return {DEPLOYMENT: deployment, **({"instances": 1} if alone else {})} if deployment else {}

@@ -14,7 +14,6 @@ from knowledge.estate.licensing import sql
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.answers.protection import (
     may_propose_protection,
-    preferred_copy_kinds,
 )
 from knowledge.search.proposals.open_points import Proposed, answers_with_proposals, is_unanswered
 from knowledge.search.trials import worse_than
@@ -110,8 +109,8 @@ def _may_take_standard(advice: Advice, workload: Workload) -> bool:
 
 def _needs_no_second_standby(advice: Advice, workload: Workload) -> bool:
     """Tell whether one server carries a farm's load, and its standbys have no cluster."""
-    if workload.deployment != FARM or preferred_copy_kinds(advice.design.workload(workload.name)):
-        return False  # a copy that the user chose is built as the table of methods showed it
+    if workload.deployment != FARM:
+        return False
     standbys = workload.machines_in_roles(Role.STANDBY)
     members = workload.machines_in_roles(Role.MEMBER)
     return (
