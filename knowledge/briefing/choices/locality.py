@@ -168,6 +168,18 @@ def with_existing_clusters_kept(before: Advice, after: Advice) -> Advice:
     return min(kept, after, key=lambda own: count_shortfalls(own).missed)
 
 
+def with_protection_kept(before: Advice, after: Advice) -> Advice:
+    """Give the workloads their methods back, after a choice that is not about them."""
+    methods: Decided = {}
+    for owner in (("workload", (own.name,)) for own in before.design.workloads):
+        was, now = (proposals_of(one.design, owner) for one in (before, after))
+        if was != now:
+            methods[owner] = {key: was.get(key) for key in (*was, *now)}
+    if not methods:
+        return after
+    return recommended(holding(stated_design(after), methods), after.as_of, after)
+
+
 def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
     """Yield each proposal on the architecture that a change has altered."""
     for owner in owners_by_address(before.design):

@@ -16,6 +16,7 @@ from knowledge.briefing.choices.locality import (
     stated_design,
     with_existing_clusters_kept,
     with_other_platforms_kept,
+    with_protection_kept,
 )
 from knowledge.briefing.decision_kinds import Choice, Remedy
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
@@ -82,6 +83,8 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
                 if choice.states_facts
                 else advice_with_owned_changes_as_plans(after, changed)
             )
+        if choice.states_facts and choice.is_acceptable:  # the customer has what we would buy
+            after = with_protection_kept(advice, after)
         return with_existing_clusters_kept(advice, with_other_platforms_kept(advice, after))
 
     if choice.withdraws:

@@ -37,12 +37,12 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
         if (
             other is usual
             or not (other.is_current or other.is_acceptable)
-            or _relaxes_a_target(other)
+            or _assumes_a_fact_or_relaxes_a_target(other)
         ):
             continue
         with_other = advice_after_choice(advice, other)
         missed = rows_made_worse(with_other, with_usual)
-        if missed and not rows_made_worse(with_usual, with_other):
+        if missed and _worsens_nothing(with_usual, with_other):
             reason = Recommendation(other.id, _REQUIREMENTS_FIRST, Circumstance.REQUIRED)
             return [
                 replace(own, is_recommended=True, reason=reason, needed_for=missed[0])
@@ -53,8 +53,18 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
     return choices
 
 
-def _relaxes_a_target(choice: Choice) -> bool:
-    return any(point.question_definition.kind == "duration" for point, _ in choice.changes)
+def _worsens_nothing(before: Advice, after: Advice) -> bool:
+    """Tell whether no requirement gets worse. One that can no longer be judged is not cured."""
+    was, now = (
+        sum(not row.status.is_known for row in assessment_of(own).rows) for own in (before, after)
+    )
+    return now <= was and not rows_made_worse(before, after)
+
+
+def _assumes_a_fact_or_relaxes_a_target(choice: Choice) -> bool:
+    return choice.states_facts or any(
+        point.question_definition.kind == "duration" for point, _ in choice.changes
+    )
 
 
 def _is_sound_saving(advice: Advice, choice: Choice) -> bool:

@@ -64,7 +64,7 @@ def places_still_stopped(advice: Advice, risk: RemainingRisk) -> list[str]:
     stopped = {
         place
         for name, recovery in briefing_of(advice).recoveries_by_workload(Incident(played)).items()
-        if recovery.own_way.stays_down
+        if recovery.own_way.stays_down or recovery.own_way.is_manual
         for place in (workloads[name].site, workloads[name].cluster)
     }
     return [place for place in risk.affected_names if place in stopped]

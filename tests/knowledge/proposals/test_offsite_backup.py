@@ -182,3 +182,20 @@ def test_links_and_storage_that_were_signed_in_1_7_stay_ordered(stem):
     result = assess(design)
     assert dict(results_as_signature(result.advice).ordered) == dict(design.signed[-1].ordered)
     assert result.assessment.status == dict(design.signed[-1].assessed)["overall"]
+
+
+@pytest.mark.sweep
+def test_an_existing_backup_takes_no_replica_away():
+    shop = {"name": "Shop", "disk_gb": 100, "disaster": {"outage": "4 h", "loss": "1 h"}}
+    result = assess(taken(estate(link={}, more=[shop]), "site-loss", "use-existing"))
+    assert result.assessment.blueprint.workloads["Shop"].copy.kind == "hyper-v-replica"
+    assert is_plainly_met(result)
+
+
+@pytest.mark.sweep
+def test_the_backup_that_sizes_a_link_has_its_row():
+    till = {"name": "Till", "site": "Far", "disk_gb": 100, "disaster": {"loss": "1 h"}}
+    rows = assess(estate(link={}, more=[till])).assessment.rows
+    links = {dict(row.values)["source"]: row for row in rows if row.measure == "bandwidth"}
+    assert links["Main"].required == 29
+    assert links["Main"].achieved == links["Far"].achieved == (30, 30)

@@ -322,13 +322,13 @@ def site_link_bandwidth_row(blueprint: Blueprint, replication: Replication) -> R
     """Return the row on whether a link between two sites carries the changes of all its copies."""
     link = blueprint.links.get(frozenset((replication.source, replication.target)))
     copy = blueprint.sites[replication.source].backup.offsite
-    timed = bool(replication.backup_mbps and copy and copy.restored)
+    to_order = link_must_be_ordered(blueprint, replication)
+    timed = bool(replication.backup_mbps and (to_order or (copy and copy.restored)))
     timed |= not blueprint.workloads_bound_by_site_loss_rpo.isdisjoint(replication.workloads)
     if link is None or (replication.line is None and not (timed and replication.line_needed)):
         return Unchecked(Measure.BANDWIDTH, f"{replication.source} → {replication.target}")
     rates = {AnswerKey("workload", name, CHANGE_RATE) for name in replication.workloads}
     missing = sorted(rates.intersection(blueprint.unknown))
-    to_order = link_must_be_ordered(blueprint, replication)
     if replication.sending_mbps - replication.backup_mbps <= (replication.line or 0):
         to_order |= awaits_signed_upgrade(blueprint, replication)  # as 1.7 did for a backup
     if replication.line is None and not to_order:
