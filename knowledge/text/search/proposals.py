@@ -322,7 +322,8 @@ def _site_and_platform_label_per_cluster(
         kind = "clusters" if len(blueprint.clusters_at(cluster.site)) > 1 else "cluster"
         storage = cluster.storage
         if not cluster.clustered:
-            kind = "single" if cluster.hosts == 1 else "standalone"
+            lone = (own.hosts for own in blueprint.clusters_at(cluster.site) if not own.clustered)
+            kind = "single" if [*lone] == [1] else "standalone"
         elif cluster.stretched:
             by_hosts = storage.is_replicated_by_hosts
             kind = (
