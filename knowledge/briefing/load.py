@@ -111,16 +111,16 @@ def gives_link_barely_enough_speed(briefing: Briefing, change: PlannedChange) ->
 
 
 def unordered_backup_bandwidths(blueprint: Blueprint, condition: Condition) -> dict[str, int]:
-    """Return the Mbps to ``send`` and to ``restore`` of a required copy at a third place."""
+    """Return the Mbps at which new hosts ``restore``, and those to ``send`` to a third place."""
     copies = [
         copy
         for site in condition.sites
         if condition.proviso is Proviso.RESTORE_HOSTS
-        if (copy := blueprint.sites[site].backup.offsite) and not copy.place.site
+        if (copy := blueprint.sites[site].backup.offsite)
     ]
     rates = (copy.restore_mb_s or 0 for copy in copies if copy.restore_mbps)
     needs = {
         "restore": max(rates, default=0) * BITS,
-        "send": max((copy.send_mbps for copy in copies), default=0),
+        "send": max((copy.send_mbps for copy in copies if not copy.place.site), default=0),
     }
     return {purpose: mbps for purpose, mbps in needs.items() if mbps}

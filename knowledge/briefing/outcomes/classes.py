@@ -202,4 +202,5 @@ def _copy_routes_of(workload: Workload) -> Iterator[Route]:
             interval = workload.extension.interval_s
             yield Route(copy.kind, copy.target, extended[0].cluster, interval, extends=True)
     if workload.offsite:
-        yield Route(workload.offsite.kind, workload.cluster, "", workload.offsite.interval_s or 0)
+        interval_s = workload.offsite.sent_every_s or workload.offsite.interval_s or 0
+        yield Route(workload.offsite.kind, workload.cluster, "", interval_s)

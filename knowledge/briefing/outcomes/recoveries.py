@@ -137,7 +137,11 @@ def recovery_from_effect(
 
 def _loss_after_offsite_restore(blueprint: Blueprint, workload: Workload) -> Figure | None:
     copy = offsite_backup_holding(blueprint, workload)
-    return Figure(copy.age_s, None, Standing.NOT_REQUIRED) if copy else None
+    return (
+        Figure(inf if copy.falls_behind else copy.age_s, None, Standing.NOT_REQUIRED)
+        if copy
+        else None
+    )
 
 
 def _figure_with_limit(span: Span | None, row: Row | None, entity: Entity) -> Figure:

@@ -57,6 +57,8 @@ def _copy_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         yield _backup_note("copy", _OFF_SITE, site=copy.place.site)
     else:
         yield _backup_note("copy.third-place", _OFF_SITE)
+    if copy.lacks_second_site:
+        yield _backup_note("copy.no-second-site")
     if copy.interval_s and copy.age_s and copy.age_s > copy.interval_s:
         hours, age = copy.interval_s // HOUR_S, copy.age_s // HOUR_S
         yield _backup_note("copy-schedule", OFFSITE_PROPOSAL, hours=hours, age=age)

@@ -56,6 +56,10 @@ class OffsiteBackup:
     """The bandwidth that restores from a new copy within the RTOs."""
     lead_s: int | None = None
     """The wait for replacement hosts."""
+    falls_behind: bool = False
+    """Whether its link cannot send the changes of a day within a day."""
+    lacks_second_site: bool = False
+    """Whether it was wanted at another site, and none can be reached."""
     keeps_history: bool = False
     """Whether a new copy holds the whole retention, and not only the latest backup."""
     proposed: frozenset[str] = frozenset()

@@ -165,6 +165,7 @@ class OffsiteCopy:
     changed_percent: int | None = None
     backup_interval_s: int = 0
     is_backup_interval_unknown: bool = False
+    sent_every_s: int | None = None
     history_hours: ClassVar[int] = 0
     certain: ClassVar[bool] = True
 

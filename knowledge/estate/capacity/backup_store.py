@@ -7,8 +7,9 @@ from math import ceil
 
 from facts.products import Trait, has_trait
 from facts.question_bank import NO_LIMIT, UNKNOWN
-from knowledge.estate.blueprint.backup import DAY_S, Backup
+from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, Backup
 from knowledge.estate.blueprint.model import CHANGE_RATE, Blueprint, Workload
+from knowledge.estate.capacity.replica_changes import HOURS
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB, TB
 
@@ -83,11 +84,17 @@ def daily_change_mb(blueprint: Blueprint, workload: Workload) -> float:
     return _disk_mb_with_growth(blueprint, workload) * percent / 100
 
 
-def backup_copy_mbps(blueprint: Blueprint, site: str) -> int:
-    """Return the Mbps that send the daily changes of a site's backups within a day."""
+def backup_copy_mbps(blueprint: Blueprint, site: str, interval_s: int = DAY_S) -> int:
+    """Return the Mbps that send the changes of a site's busiest interval within one interval."""
     names = sorted(blueprint.workloads_by_site[site] - blueprint.sites[site].backup.left_out)
-    changed_mb = sum(daily_change_mb(blueprint, blueprint.workloads[name]) for name in names)
-    return ceil(throughput_with_margin(changed_mb / DAY_S) * BITS / figure(SIZE, "compression"))
+    mb_s = 0.0
+    for name in names:
+        hours = blueprint.entities[name].answers.get("second_copy.busy_hours")
+        if not isinstance(hours, int) or hours == NO_LIMIT:
+            hours = figure(HOURS, "busy_hours")
+        seconds = min(DAY_S, max(interval_s, hours * HOUR_S))
+        mb_s += daily_change_mb(blueprint, blueprint.workloads[name]) / seconds
+    return ceil(throughput_with_margin(mb_s) * BITS / figure(SIZE, "compression"))
 
 
 def store_port_gbps_needed(backup: Backup) -> int | None:

@@ -144,7 +144,8 @@ def test_an_unknown_backup_method_is_asked_for():
     ("hours", "age", "status"),
     [
         (24, 1, "not-met"),
-        (2, 1, "met"),
+        (2, 1, "at-risk"),  # the transfer comes on top of the interval
+        (1, 2, "met"),
         (None, 1, "met"),
         ("unknown", 1, "unknown"),
         (24, None, "not-met"),

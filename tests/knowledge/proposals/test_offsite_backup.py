@@ -2,6 +2,7 @@
 
 import random
 from dataclasses import replace
+from math import inf
 
 import pytest
 import yaml
@@ -199,3 +200,26 @@ def test_the_backup_that_sizes_a_link_has_its_row():
     links = {dict(row.values)["source"]: row for row in rows if row.measure == "bandwidth"}
     assert links["Main"].required == 29
     assert links["Main"].achieved == links["Far"].achieved == (30, 30)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(("mbps", "status"), [(20, "not-met"), (100, "met"), (5, "not-met")])
+def test_a_short_interval_has_to_carry_the_busy_hours(mbps, status):
+    # 200 GB in one job, halved, take 60 Mbps for 4 hours; spread over the day they would take 10.
+    design = estate(
+        site={"offsite": {"new_store": "second-site"}},
+        link={"replica_mbps": mbps},
+        disaster={"loss": "8 h"},
+        second_copy={"changed_gb": 200, "busy_hours": 2},
+        **RESTORED,
+    )
+    row = row_of(assess(design), "rpo")
+    assert (row.status, row.achieved[1] == inf) == (status, mbps < 10)
+
+
+@pytest.mark.sweep
+def test_the_diagram_has_the_interval_and_a_place_that_cannot_be_had_is_named():
+    site, targets = {"offsite": {"new_store": "second-site"}}, {"outage": "6 d", "loss": "1 d"}
+    text = report(assess(estate(site=site, disaster=targets)))
+    assert "Backup<br/>every 12 h" in text
+    assert "none can be reached" in text

@@ -11,7 +11,7 @@ from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.load import bandwidth_row
 from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
-from knowledge.estate.blueprint.backup import INTERVAL
+from knowledge.estate.blueprint.backup import INTERVAL, OffsiteBackup
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -212,8 +212,16 @@ def _offsite_restore_recoveries(
                 AnswerKey("site", site, key) for key in _open_questions_on_backup_age(copy)
             ),
         }
-        age = copy.interval_s or copy.backup_interval_s or figure(RESTORE_TIME, "shortest_loss_s")
-        yield workload.name, Recovery(outage, (age, age), missing, size_mb * growth)
+        loss = _loss_of_restore(copy, blueprint.sites[site].backup.offsite)
+        yield workload.name, Recovery(outage, loss, missing, size_mb * growth)
+
+
+def _loss_of_restore(copy: OffsiteCopy, backup: OffsiteBackup | None) -> Span:
+    age = copy.interval_s or copy.backup_interval_s or figure(RESTORE_TIME, "shortest_loss_s")
+    if backup and backup.falls_behind:
+        return age, inf
+    # An age of one interval has left out the transfer, which may take another.
+    return age, 2 * age if copy.interval_s == copy.backup_interval_s else age
 
 
 def _open_questions_on_backup_age(copy: OffsiteCopy) -> Iterator[str]:

@@ -31,6 +31,7 @@ from knowledge.estate.capacity.backup_store import (
     PROPOSAL,
     backup_copy_mbps,
     restore_rate_with_margin,
+    throughput_with_margin,
 )
 from knowledge.estate.capacity.offsite_restores import (
     disaster_recovery_deadlines,
@@ -68,7 +69,7 @@ def with_offsite_backups(blueprint: Blueprint, advice: Advice) -> Blueprint:
     if not any(copy.place.site for copy in copies.values()):
         return built
     limited = {
-        link.source: _limited_by_link(copies[link.source], link)
+        link.source: _limited_by_link(built, copies[link.source], link)
         for link in replications_between_sites(built)
         if link.source in copies and copies[link.source].place.site == link.target
     }
@@ -85,7 +86,11 @@ def _with_copies(blueprint: Blueprint, copies: Mapping[str, OffsiteBackup]) -> B
         for name in copy.restored:
             if own := workloads[name].offsite:
                 own = replace(
-                    own, interval_s=copy.age_s, restore_mb_s=copy.restore_mb_s, lead_s=copy.lead_s
+                    own,
+                    interval_s=copy.age_s,
+                    restore_mb_s=copy.restore_mb_s,
+                    lead_s=copy.lead_s,
+                    sent_every_s=copy.interval_s,
                 )
                 workloads[name] = replace(workloads[name], offsite=own)
     return replace(blueprint, sites=sites, workloads=workloads)
@@ -158,6 +163,7 @@ def new_offsite_backup(
         place=place,
         state=Ownership.NEW,
         send_mbps=backup_copy_mbps(blueprint, site),
+        lacks_second_site=answers[NEW_STORE].value == SECOND_SITE and not place.site,
         keeps_history=any(reach not in (None, "latest") for reach in reaches),
     )
     copy = _with_schedule(copy, blueprint, site, answers)
@@ -202,7 +208,9 @@ def _with_schedule(
     if leaves_no_time:  # no bandwidth would keep the target
         transfer_s = interval_s
     copy = replace(
-        copy, interval_s=interval_s, send_mbps=ceil(copy.send_mbps * interval_s / transfer_s)
+        copy,
+        interval_s=interval_s,
+        send_mbps=ceil(backup_copy_mbps(blueprint, site, interval_s) * interval_s / transfer_s),
     )
     if answers[AGE].value in _NOT_SPECIFIED:
         return replace(copy, age_s=interval_s + transfer_s, proposed=copy.proposed | {AGE})
@@ -226,7 +234,7 @@ def _with_restore_figures(
     return replace(copy, restore_mbps=needed * BITS)
 
 
-def _limited_by_link(copy: OffsiteBackup, link: Replication) -> OffsiteBackup:
+def _limited_by_link(blueprint: Blueprint, copy: OffsiteBackup, link: Replication) -> OffsiteBackup:
     """Return a copy at another site with the age and the restore speed that its link allows."""
     mbps = link.line or link.sold_mbps
     if not mbps:
@@ -238,7 +246,8 @@ def _limited_by_link(copy: OffsiteBackup, link: Replication) -> OffsiteBackup:
         transfer_s = window_s * link.sending_mbps / mbps
         age_s = max(age_s, copy.interval_s + ceil(transfer_s / HOUR_S) * HOUR_S)
     rate = copy.restore_mb_s and min(copy.restore_mb_s, max(1, mbps // BITS))
-    return replace(copy, age_s=age_s, restore_mb_s=rate)
+    falls_behind = backup_copy_mbps(blueprint, link.source) > throughput_with_margin(mbps)
+    return replace(copy, age_s=age_s, restore_mb_s=rate, falls_behind=falls_behind)
 
 
 def has_backups(blueprint: Blueprint, site: str) -> bool:
