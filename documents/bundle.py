@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from diagrams.rendering import has_japanese_that_png_cannot_show, render
 from documents.chapters.figures import dot_texts_by_drawing_name
-from documents.handover.build.parameters import Parameters
+from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.files import make_all_handover_files
+from documents.handover.readme import bundle_readme
+from documents.handover.runbook.document import runbook
 from documents.json_text import json_text
 from documents.report import appendices, engineer_notes, report
 from documents.writing.archive import reproducible_zip
+from documents.writing.context import Context
 from facts.design_file import write
 from knowledge.advice import Advice
 from knowledge.search.proposals.variants import advice_on_stated_sites
@@ -35,13 +38,15 @@ def bundle(advice: Advice, language: str, parameters: Parameters | None = None) 
             f"appendices/{name}.md": text.encode("utf-8")
             for name, text in appendices(advice, language, drawings=from_below).items()
         },
-        "engineer-notes.md": engineer_notes(advice, language).encode("utf-8"),
+        "engineer-notes.md": engineer_notes(advice, language, beside_plan=True).encode("utf-8"),
+        "runbook.md": runbook(advice, language, parameters or NOTHING).encode("utf-8"),
         **make_all_handover_files(advice, language, pngs, parameters),
         "design.yaml": write(advice_on_stated_sites(advice).design).encode("utf-8"),
         "advice.json": json_text(advice).encode("utf-8"),
         **drawings,
     }
-    return reproducible_zip(files)
+    readme = bundle_readme(Context(advice, language), files)
+    return reproducible_zip({"README.md": readme.encode("utf-8"), **files})
 
 
 def _diagram_files_by_path(dots: dict[str, str], language: str) -> dict[str, bytes]:

@@ -134,9 +134,12 @@ def appendices(
     return {name: join_blocks(blocks) for name, blocks in parts.items()}
 
 
-def engineer_notes(advice: Advice, language: str) -> str:
-    """Return Markdown with tasks and their commands, general notes, and conflicting sources."""
-    return _engineer_notes_markdown(Context(advice, language))
+def engineer_notes(advice: Advice, language: str, *, beside_plan: bool = False) -> str:
+    """Return Markdown with tasks and their commands, general notes, and conflicting sources.
+
+    With ``beside_plan``, the tasks of the build plan and the runbook are left out.
+    """
+    return _engineer_notes_markdown(Context(advice, language), beside_plan=beside_plan)
 
 
 def in_one(advice: Advice, language: str, *, drawings: Mapping[str, str] = _NO_DRAWINGS) -> str:
@@ -313,9 +316,9 @@ def _appendix_title(context: Context, name: str) -> str:
     return context.text("report.appendix", letter=_appendix_letter(name), name=title)
 
 
-def _engineer_notes_markdown(context: Context) -> str:
+def _engineer_notes_markdown(context: Context, *, beside_plan: bool = False) -> str:
     sections: dict[str, Iterable[str]] = {
-        "report.appendix.tasks": notes.task_checklists_by_phase(context),
+        "report.appendix.tasks": notes.task_checklists_by_phase(context, beside_plan=beside_plan),
         "report.appendix.findings": chain(
             notes.findings_and_source_conflicts_blocks(context),
             notes.disputed_failure_outcomes_list(context),

@@ -12,6 +12,7 @@ from documents.writing.markdown import visible_single_line
 from facts.kinds.copy_kinds import CopyTrait
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.failures.operations import Window, window_for_failure, window_for_stopping
 from knowledge.briefing.outcomes.recoveries import Figure, Recovery
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.worst_cases import hosted_or_affected_recoveries_worst_first
@@ -46,10 +47,13 @@ _COLUMNS = (
 )
 _RESULT_COLUMNS = 4
 """The number of columns at the end that the tester fills in."""
+_STOPPING = ("validation", "power-cycle")
+_HARMLESS = ("test-failover", "restore", "store", "isolated-store", "logs", "guest-quorum")
+"""Tests that interrupt nothing. A test that is listed nowhere needs an agreed outage."""
 
 
 class _TestRow(NamedTuple):
-    """The texts of one acceptance test, in the order of the columns."""
+    """The texts of one acceptance test, in the order of the columns, and when it may be run."""
 
     site: str
     title: str
@@ -57,6 +61,7 @@ class _TestRow(NamedTuple):
     expected: str
     allowed_outage: str = ""
     allowed_data_loss: str = ""
+    window: Window = Window.AGREED_OUTAGE
 
 
 def acceptance_test_workbook(advice: Advice, language: str) -> bytes:
@@ -76,14 +81,17 @@ class _AcceptanceTestWorkbook:
         book = Book(title, self.context.advice.as_of, self.language)
         columns = [(self.text(f"handover.column.{name}"), width) for name, width in _COLUMNS]
         rows = []
-        for number, (site, *texts) in enumerate(self._all_test_rows(), 1):
+        tests = sorted(self._all_test_rows(), key=lambda test: list(Window).index(test.window))
+        for number, test in enumerate(tests, 1):
+            mark = self.text(f"handover.window.{test.window}")
+            site, *texts, _ = test._replace(procedure=f"{mark}\n{test.procedure}")
             cells = [cell_for_user_text(site), *(Cell(text) for text in texts)]
             rows.append([Cell(number), *cells, *([Cell("", INPUT)] * _RESULT_COLUMNS)])
         book.add_table_sheet(title, columns, rows)
         return book.close_and_get_bytes()
 
     def _all_test_rows(self) -> Iterator[_TestRow]:
-        """Yield all tests, site by site, in the order of execution."""
+        """Yield all tests, site by site."""
         failures = (
             *self.assessment.platform_failures,
             *self.assessment.corruption_failures_with_fates,
@@ -105,6 +113,8 @@ class _AcceptanceTestWorkbook:
             yield self._standard_test_row(site, "restore")
             yield from self._backup_store_and_log_tests(site)
             yield self._standard_test_row(site, "power-cycle")
+            if site in self.blueprint.workloads_by_site:
+                yield self._standard_test_row(site, "runbook")
 
     def _backup_store_and_log_tests(self, site: str) -> Iterator[_TestRow]:
         """Yield tests that show that the backup store and log backups perform as assessed."""
@@ -125,7 +135,10 @@ class _AcceptanceTestWorkbook:
         expected = expected or self.text(f"{key}.expected")
         if names:
             expected = self.text("handover.trial.of", names=names, said=expected)
-        return _TestRow(site, self.text(key), self.text(f"{key}.how"), expected)
+        window = Window.ANY_TIME if name in _HARMLESS else Window.AGREED_OUTAGE
+        if name in _STOPPING:
+            window = window_for_stopping(self.blueprint, site)
+        return _TestRow(site, self.text(key), self.text(f"{key}.how"), expected, window=window)
 
     def _test_row_for_failure(self, failure: Failure) -> _TestRow:
         procedure = [self.text(f"handover.trial.how.{failure.id}")]
@@ -146,6 +159,7 @@ class _AcceptanceTestWorkbook:
             "\n".join(procedure),
             "\n".join(expected),
             *self._allowed_outage_and_data_loss_texts(recoveries),
+            window=window_for_failure(self.blueprint, failure),
         )
 
     def _expected_recovery_text(self, recovery: Recovery) -> str:

@@ -17,6 +17,7 @@ from tree_sitter import Language, Node, Parser
 from documents.handover.build import steps as build_steps
 from documents.handover.build.parameters import FILL_IN
 from documents.handover.build.plan import build_plan_files
+from documents.handover.build.rehearsals import RUNBOOK_TASKS
 from documents.handover.build.sequence import all_steps_in_working_order
 from documents.handover.build.steps import (
     EACH,
@@ -84,7 +85,8 @@ def entries_of(advice):
 @pytest.mark.parametrize("name", [*DESIGNS, 0, 1, 2])
 def test_each_task_is_scripted_or_a_manual_step(name):
     advice = design_advice(name) if name in DESIGNS else advise(random_design(name), AS_OF)
-    assert {task for entry in entries_of(advice) for task in entry.tasks} == set(advice.tasks)
+    due = {task for task in advice.tasks if task.id not in RUNBOOK_TASKS}
+    assert {task for entry in entries_of(advice) for task in entry.tasks} == due
 
 
 def test_a_task_that_no_script_knows_becomes_a_manual_step():

@@ -75,3 +75,14 @@ def test_sites_that_are_equipped_alike_are_drawn_once() -> None:
     assert "network-2" in names
     assert re.findall(r"\]\((network.*)\)", text) == ["network", "network-3"]
     assert "is the same as at" in text
+
+
+def test_the_readme_comes_first_and_the_notes_leave_the_steps_to_the_plan() -> None:
+    with bundled("en") as archive:
+        first, *others = archive.namelist()
+        readme, notes = (archive.read(name).decode() for name in (first, "engineer-notes.md"))
+    assert first == "README.md"
+    assert len(readme.splitlines()) <= 24
+    linked = {name.rstrip("/") for name in re.findall(r"\]\((.*?)\)", readme)}
+    assert linked == {name.split("/")[0] for name in others} | {"runbook.md"}
+    assert "virtual switch" not in "".join(re.findall(r"- \[ \].*", notes))

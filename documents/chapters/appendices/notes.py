@@ -25,13 +25,18 @@ from knowledge.text.sentences import insert_before_final_full_stop
 from knowledge.verdicts import FIRM
 
 
-def task_checklists_by_phase(context: Context) -> Iterator[str]:
-    """Yield a heading and a checklist of tasks for each phase, in working order."""
-    if not tasks_of(context.advice):
+def task_checklists_by_phase(context: Context, *, beside_plan: bool = False) -> Iterator[str]:
+    """Yield a heading and a checklist of tasks for each phase, in working order.
+
+    The build plan has the tasks of the rules, so only those of the assessment stand beside it.
+    """
+    planned = {task.id for task in context.advice.tasks if beside_plan}
+    tasks = [task for task in tasks_of(context.advice) if task.id not in planned]
+    if beside_plan:
+        yield context.text("handover.tasks-elsewhere")
+    elif not tasks:
         yield context.text("report.tasks.none")
-    for number, (phase, due) in enumerate(
-        tasks_by_phase_in_working_order(tasks_of(context.advice)).items(), 1
-    ):
+    for number, (phase, due) in enumerate(tasks_by_phase_in_working_order(tasks).items(), 1):
         yield heading(3, f"{number}. {context.text(f'report.phase.{phase}')}")
         yield bullets(_finding_or_task_list_entries(context, due), "- [ ]")
 

@@ -55,7 +55,7 @@ class Replication:
             for name in dict.fromkeys(others)
         }
         self._servers = {
-            name: _replica_server_full_names(other) for name, other in self._others.items()
+            name: replica_server_full_names(other) for name, other in self._others.items()
         }
 
     @property
@@ -177,7 +177,7 @@ def _has_replica_broker(scope: ClusterScope) -> bool:
     return scope.clustered and scope.built_option("replica_broker") == "broker"
 
 
-def _replica_server_full_names(scope: ClusterScope) -> list[str]:
+def replica_server_full_names(scope: ClusterScope) -> list[str]:
     """Return the full DNS name of the broker, or of each host if there is no broker."""
     names = [scope.sheet_value_or_placeholder("host-name", number) for number in scope.host_numbers]
     if _has_replica_broker(scope):

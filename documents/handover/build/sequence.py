@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
 from documents.handover.build.manual_steps import manual_step_texts
+from documents.handover.build.rehearsals import RUNBOOK_TASKS, rehearsal_steps
 from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
 from documents.handover.build.values import ClusterValues
@@ -38,6 +39,7 @@ _STAGES = (
         "volumes",
         "migration",
     ),
+    ("failure-tests",),
     ("machines", "guests"),
     ("broker", "replica-firewall", "replica-server"),
     ("replication",),
@@ -121,6 +123,7 @@ def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list
 
     entries: list[Entry] = []
     for cluster, values in clusters.items():
+        entries += (_manual_step_entry(cluster, *step) for step in rehearsal_steps(cluster))
         entries += _manual_steps_from_blueprint(cluster, values)
         entries += _scripted_and_manual_steps_for_tasks(cluster, values, first=not ranks[cluster])
     return sorted(entries, key=position)
@@ -164,7 +167,7 @@ def _tasks_done_at_cluster(cluster: ClusterValues, *, first: bool) -> Iterator[N
             is_own = task.id in _AT_BOTH_ENDS or task.name in received
         else:
             is_own = task.name in owners[task.subject] if task.subject in owners else first
-        if is_own:
+        if is_own and task.id not in RUNBOOK_TASKS:
             yield task
 
 

@@ -28,8 +28,8 @@ build.open:
   ja: "未決定の項目: {what}。以下は現時点の第一候補による手順です。発注と構築の前に決定してください。"
 build.after: {en: After the build, ja: 構築の完了後}
 build.after.1:
-  en: Then carry out the acceptance tests.
-  ja: 続いて、障害試験仕様書に従って試験を実施します。
+  en: Then carry out the remaining acceptance tests. Each says whether it needs an agreed outage.
+  ja: 続いて、障害試験仕様書の残りの試験を実施します。停止の合意の要否は、各試験に記載しています。
 build.each-host: {en: each host, ja: 全ホスト}
 build.one-host: {en: one host, ja: ホスト 1 台}
 column.step: {en: Step, ja: 手順}

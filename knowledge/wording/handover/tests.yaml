@@ -46,8 +46,8 @@ trial.how.disk:
   en: Remove one disk of the storage. Reinsert it and wait until the repair is complete.
   ja: ストレージのディスクを 1 本抜き、戻した後に修復の完了まで確認
 trial.how.storage:
-  en: Only before production. Shut down all VMs, then disconnect the storage from all hosts.
-  ja: 本番稼働前に限り実施。全仮想マシンをシャットダウンした後、全ホストからストレージを切断
+  en: Shut down all VMs, then disconnect the storage from all hosts.
+  ja: 全仮想マシンをシャットダウンした後、全ホストからストレージを切断
 trial.how.domain-controller:
   en: Shut down one domain controller and sign in to a host with an account that has never signed in there.
   ja: ドメイン コントローラー 1 台を停止し、ホストにサインインしたことのないアカウントでサインインできることを確認
@@ -58,13 +58,13 @@ trial.how.isolation:
   en: Disconnect the site from the WAN and the internet. Sign in there with an account that has never signed in on that computer, and use each system.
   ja: サイトを WAN とインターネットから切り離し、その端末でサインインしたことのないアカウントでサインインして、各システムの利用を確認
 trial.how.site:
-  en: Only before production. Disconnect the site from the network, then shut down its hosts.
-  ja: 本番稼働前に限り実施。サイトをネットワークから切り離した後、全ホストをシャットダウン
+  en: Disconnect the site from the network, then shut down its hosts.
+  ja: サイトをネットワークから切り離した後、全ホストをシャットダウン
 
 trial.validation: {en: Validation of the cluster, ja: クラスターの検証}
 trial.validation.how:
-  en: Run all tests of Test-Cluster outside business hours; the storage tests take disks offline.
-  ja: "Test-Cluster の全テストを業務時間外に実行 (記憶域のテストではディスクがオフラインになるため)"
+  en: Run all tests of Test-Cluster; the storage tests take disks offline.
+  ja: "Test-Cluster の全テストを実行 (記憶域のテスト中はディスクがオフライン)"
 trial.validation.expected: {en: No test fails. The report is kept., ja: 不合格のテストなし。レポートを保管}
 trial.drain: {en: Maintenance of a host, ja: ホストの保守}
 trial.drain.how:
@@ -82,15 +82,15 @@ trial.test-failover.expected:
   ja: 仮想マシンが起動し、アプリケーションのデータが利用可能
 trial.planned-failover: {en: Planned failover and failback, ja: 計画フェールオーバーと切り戻し}
 trial.planned-failover.how:
-  en: Shut down the VM, fail it over as in the runbook, test the application, and fail back.
-  ja: 仮想マシンをシャットダウンし、手順書に従って切り替え。業務を確認した後、切り戻し
+  en: Run a planned failover as in chapter 3 of the runbook, test the application, and fail back.
+  ja: 障害対応手順書の 3 章に従って計画フェールオーバーを実施。業務を確認した後、切り戻し
 trial.planned-failover.expected:
   en: Users can connect at the other site. No data is lost in either direction.
   ja: 切り替え先で利用者が接続可能。往復ともデータの損失なし
 trial.restore: {en: Restore from the backup, ja: バックアップからの復元}
 trial.restore.how:
-  en: Restore one VM and one file from the latest backup to another location.
-  ja: 最新のバックアップから、仮想マシン 1 台とファイル 1 つを別の場所へ復元
+  en: Restore one VM and one file from the latest backup to another location. Keep the VM off the production network.
+  ja: 最新のバックアップから、仮想マシン 1 台とファイル 1 つを別の場所へ復元 (本番ネットワークには接続不可)
 trial.restore.expected: {en: Both can be used. The time taken is recorded., ja: どちらも利用可能。所要時間を記録}
 trial.store: {en: "Timed restore from the backup store", ja: "バックアップ保管先からの復元速度の測定"}
 trial.store.how: {en: "Restore several large VMs at once to another location, and divide their size by the time taken.", ja: "大きな仮想マシン数台を別の場所へ同時に復元し、容量と所要時間から速度を算出"}

@@ -1,0 +1,190 @@
+"""The steps of a failover and a failback, for each kind of copy."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from knowledge.estate.blueprint.model import CONTROLLER, Copy, Workload
+
+LEARN = "https://learn.microsoft.com/"
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """The text ``runbook.step.<key>``, with the commands that follow it.
+
+    Placeholders in ``commands`` take PowerShell literals. A step that ``selects_vms`` is followed
+    by one command for each stage.
+    """
+
+    key: str
+    commands: str = ""
+    loses_data: bool = False
+    syntax: str = "powershell"
+    selects_vms: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Procedure:
+    """The way to a copy and back. ``page`` is the path of Microsoft's description, if any."""
+
+    failover: tuple[Step, ...]
+    failback: tuple[Step, ...]
+    page: str = ""
+
+
+_FORCE_QUORUM = "Stop-Service ClusSvc\nStart-ClusterNode -ForceQuorum"
+_REJOIN = Step("rejoin", "Start-ClusterNode -PreventQuorum")
+_REGISTER = Step("register")
+_GROUP = "ALTER AVAILABILITY GROUP [<AG>]"
+_DAG = "DatabaseAvailabilityGroup -Identity '<DAG>'"
+_PARTNERSHIP = (
+    "Set-SRPartnership -NewSourceComputerName {%s} -SourceRGName {%s_group}"
+    " -DestinationComputerName {%s} -DestinationRGName {%s_group}"
+)
+_BY_VENDOR = Step("vendor.back", loses_data=True)
+
+BY_KIND: Mapping[str, Procedure] = {
+    "hyper-v-replica": Procedure(
+        failover=(
+            Step("replica.select", selects_vms=True),
+            Step("replica.start", "$vms | Start-VMFailover\n$vms | Start-VM", loses_data=True),
+            Step("replica.check", loses_data=True),
+            Step("replica.complete", "$vms | Complete-VMFailover", loses_data=True),
+        ),
+        failback=(
+            Step(
+                "replica.receive",
+                "$vms | Set-VMReplication -AsReplica -AllowedPrimaryServer {target_server}",
+                loses_data=True,
+            ),
+            Step(
+                "replica.reverse",
+                "$vms | Set-VMReplication -Reverse -ReplicaServerName {source_server}"
+                "{target_certificate}\n$vms | Start-VMInitialReplication",
+            ),
+            Step("replica.prepare", "$vms | Stop-VM\n$vms | Start-VMFailover -Prepare"),
+            Step(
+                "replica.return",
+                "$vms | Start-VMFailover\n"
+                "$vms | Set-VMReplication -Reverse -ReplicaServerName {target_server}"
+                "{source_certificate}\n$vms | Start-VM",
+            ),
+        ),
+        page="windows-server/virtualization/hyper-v/replication-failover",
+    ),
+    "log-shipping": Procedure(
+        failover=(
+            Step("logs.apply"),
+            Step(
+                "logs.recover",
+                "RESTORE DATABASE [<DB>] WITH RECOVERY;",
+                loses_data=True,
+                syntax="sql",
+            ),
+        ),
+        failback=(
+            Step("logs.reverse", loses_data=True),
+            Step(
+                "logs.tail", "BACKUP LOG [<DB>] TO DISK = N'<file>' WITH NORECOVERY;", syntax="sql"
+            ),
+            Step("logs.return"),
+        ),
+        page="sql/database-engine/log-shipping/fail-over-to-a-log-shipping-secondary-sql-server",
+    ),
+    "storage-replica": Procedure(
+        failover=(
+            Step(
+                "volumes.switch",
+                _PARTNERSHIP % ("target", "target", "source", "source"),
+                loses_data=True,
+            ),
+            _REGISTER,
+        ),
+        failback=(
+            Step("volumes.back", _PARTNERSHIP % ("source", "source", "target", "target")),
+            Step("volumes.start"),
+        ),
+        page="windows-server/storage/storage-replica/cluster-to-cluster-storage-replication",
+    ),
+    "stretched-cluster": Procedure(
+        failover=(
+            Step("stretched.check"),
+            Step("stretched.force", _FORCE_QUORUM, loses_data=True),
+            Step("stretched.storage", loses_data=True),
+        ),
+        failback=(_REJOIN, Step("stretched.back")),
+        page="windows-server/failover-clustering/recover-failover-cluster-without-quorum",
+    ),
+    "azure-site-recovery": Procedure(
+        failover=(Step("azure.start", loses_data=True), Step("azure.commit", loses_data=True)),
+        failback=(Step("azure.back", loses_data=True),),
+        page="azure/site-recovery/hyper-v-azure-failover-failback-tutorial",
+    ),
+    "array-replication": Procedure((Step("array", loses_data=True), _REGISTER), (_BY_VENDOR,)),
+    "vendor-replication": Procedure((Step("vendor", loses_data=True),), (_BY_VENDOR,)),
+    "application": Procedure((Step("application", loses_data=True),), (_BY_VENDOR,)),
+    "dfs-replication": Procedure((Step("dfs"),), (Step("dfs.back", loses_data=True),)),
+    "backup-restore": Procedure(
+        (Step("backup.hosts"), Step("backup.restore", loses_data=True)), (Step("backup.back"),)
+    ),
+}
+"""The procedure for each entry of ``copy_kinds.yaml``."""
+
+BY_PRODUCT: Mapping[str, Procedure] = {
+    "ag": Procedure(
+        failover=(
+            Step("ag.quorum", _FORCE_QUORUM, loses_data=True),
+            Step(
+                "ag.force",
+                f"{_GROUP} FORCE_FAILOVER_ALLOW_DATA_LOSS;",
+                loses_data=True,
+                syntax="sql",
+            ),
+        ),
+        failback=(
+            _REJOIN,
+            Step(
+                "ag.resume", "ALTER DATABASE [<DB>] SET HADR RESUME;", loses_data=True, syntax="sql"
+            ),
+            Step("ag.back", f"{_GROUP} FAILOVER;", syntax="sql"),
+        ),
+        page="sql/database-engine/availability-groups/windows/"
+        "perform-a-forced-manual-failover-of-an-availability-group-sql-server",
+    ),
+    "dag": Procedure(
+        failover=(
+            Step("dag.stop", f"Stop-{_DAG} -ActiveDirectorySite {{source_ad}} -ConfigurationOnly"),
+            Step("dag.service", "Stop-Service ClusSvc"),
+            Step(
+                "dag.restore", f"Restore-{_DAG} -ActiveDirectorySite {{target_ad}}", loses_data=True
+            ),
+        ),
+        failback=(
+            Step("dag.start", f"Start-{_DAG} -ActiveDirectorySite {{source_ad}}\nSet-{_DAG}"),
+            Step("dag.back", "Move-ActiveMailboxDatabase '<DB>' -ActivateOnServer '<server>'"),
+        ),
+        page="exchange/high-availability/manage-ha/datacenter-switchovers",
+    ),
+    "directory": Procedure((Step("directory"),), (Step("directory.back"),)),
+    "web": Procedure((Step("web"),), (Step("web.back"),)),
+}
+"""Procedures that replace the general one for replication by the application."""
+PROCEDURES = {**BY_KIND, **BY_PRODUCT}
+_OF_PRODUCT = {CONTROLLER: "directory", "web-server": "web"}
+
+
+def procedure_id(workload: Workload, copy: Copy) -> str:
+    """Return the key in ``PROCEDURES`` for a workload's copy."""
+    if not copy.is_by_application:
+        return copy.kind
+    if workload.deployment in ("ag", "ag-asynchronous") and workload.guest_system != "linux":
+        return "ag"
+    if workload.deployment == "dag" and copy.is_on_another_cluster:
+        return "dag"
+    if workload.deployment == "log-shipping":
+        return "log-shipping"
+    if (workload.product, workload.deployment) == ("file-server", "multi-master"):
+        return "dfs-replication"
+    return _OF_PRODUCT.get(workload.product, copy.kind)

@@ -1,0 +1,84 @@
+"""The runbook: every kind of copy, in the order of dependencies, with names as data."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from documents.handover.build.parameters import NOTHING, Parameters
+from documents.handover.runbook.document import runbook
+from documents.handover.runbook.procedures import BY_KIND, PROCEDURES
+from documents.handover.runbook.routes import Route, RouteWriter
+from documents.writing.context import Context
+from facts.kinds.copy_kinds import copy_kinds_by_id
+from knowledge.briefing.failures.operations import start_stages
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.advisor import advise
+from knowledge.text.catalogue import LANGUAGES
+from tests.support.example_advice import AS_OF, advised
+from tests.support.filled_sheet import design_advice, read_filled
+from tests.support.random_designs import random_design
+
+LOSES_DATA = re.compile(
+    "ALLOW_DATA_LOSS|-ForceQuorum|-AsReplica|(Complete|Stop)-VMFailover|HADR RESUME"
+    "|Restore-Database|RESTORE DATABASE"
+)
+MARKS = {"en": "**Can lose data", "ja": "**データ損失のおそれ"}
+
+
+def unmarked_steps(text, language):
+    steps = re.split(r"(?m)^\d+\. ", text)
+    return [step for step in steps if LOSES_DATA.search(step) and MARKS[language] not in step]
+
+
+def test_no_kind_of_copy_is_forgotten():
+    assert set(BY_KIND) == set(copy_kinds_by_id())
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_every_procedure_leads_there_and_back_and_marks_data_loss(language):
+    context = Context(design_advice("replica"), language)
+    for key, procedure in PROCEDURES.items():
+        writer = RouteWriter(context, Route(key, "Main", "DR"), [], stages={}, parameters=NOTHING)
+        assert "Main → DR" in writer.title("→")
+        for text in map(writer.step_list, (procedure.failover, procedure.failback)):
+            assert text.startswith("1. ")
+            assert unmarked_steps(text, language) == []
+
+
+def test_each_side_reverses_to_the_other_broker_with_its_own_certificate():
+    advice = design_advice("replica")
+    text = runbook(advice, "en", read_filled(advice))
+    assert re.findall(r"-ReplicaServerName '(.*)' -CertificateThumbprint '(.*)'", text) == [
+        ("C1-RB.example.test", "AB2"),
+        ("C2-RB.example.test", "AB1"),
+    ]
+
+
+def test_a_name_stays_one_literal_on_one_line():
+    advice = design_advice("replica")
+    machines = blueprint_of(advice).machines_at("Main")
+    names = {("Main", "machine", vm.workload, str(vm.number)): "O'Neil\n``` $x*" for vm in machines}
+    assert "-in 'O''Neil ``` $x*'  #" in runbook(advice, "en", Parameters([names]))
+
+
+def test_it_has_the_times_and_only_the_methods_of_the_design():
+    text = runbook(advised("reference-design-2022"), "en")
+    assert re.search(r"PRINT.* \| automatic restart \| 6 min \|", text)
+    assert "VMFailover" not in runbook(design_advice("iscsi"), "en")
+
+
+def test_a_small_design_takes_about_three_pages():
+    assert len(runbook(design_advice("replica"), "en").split()) <= 3 * 500
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_any_design_starts_dependencies_first_and_marks_data_loss(seed):
+    advice = advise(random_design(seed), AS_OF)
+    blueprint = blueprint_of(advice)
+    stages = start_stages(blueprint)
+    for name, needs in blueprint.dependencies.items():
+        assert all(stages[other] < stages[name] for need in needs for other in need.providers)
+    for language in LANGUAGES:
+        assert unmarked_steps(runbook(advice, language), language) == []
