@@ -40,7 +40,9 @@ def test_no_kind_of_copy_is_forgotten():
 def test_every_procedure_leads_there_and_back_and_marks_data_loss(language):
     context = Context(design_advice("replica"), language)
     for key, procedure in PROCEDURES.items():
-        writer = RouteWriter(context, Route(key, "Main", "DR"), [], stages={}, parameters=NOTHING)
+        writer = RouteWriter(
+            context, Route(key, *context.blueprint.clusters), [], stages={}, parameters=NOTHING
+        )
         assert "Main → DR" in writer.title("→")
         for text in map(writer.step_list, (procedure.failover, procedure.failback)):
             assert text.startswith("1. ")
