@@ -84,3 +84,9 @@ def test_any_design_starts_dependencies_first_and_marks_data_loss(seed):
         assert all(stages[other] < stages[name] for need in needs for other in need.providers)
     for language in LANGUAGES:
         assert unmarked_steps(runbook(advice, language), language) == []
+
+
+def test_a_lost_site_is_not_sent_to_a_replica_within_it():
+    text = runbook(advised("two-workgroup-hosts-2022"), "en")
+    (section,) = re.findall(r"### (2\.\d) Hyper-V Replica", text)
+    assert not [row for row in text.splitlines() if row.startswith("|") and section in row]

@@ -5,9 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from documents.handover.build.scope import ClusterScope
-from documents.handover.runbook.document import QUOTED_TASKS
 from knowledge.briefing.failures.operations import window_for_stopping
 
+QUOTED_TASKS = (
+    "check-controller-after-failover",
+    "plan-full-copy-after-failover",
+    "rehearse-reversing-the-partnership",
+)
+"""Tasks whose own text stands in the runbook's chapter on failover."""
 RUNBOOK_TASKS = (
     "write-failover-runbook",
     "decide-when-failover-is-final",

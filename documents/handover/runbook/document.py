@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 
 from documents.handover.build.parameters import NOTHING, Parameters
+from documents.handover.build.rehearsals import QUOTED_TASKS
 from documents.handover.build.scope import ClusterScope
 from documents.handover.runbook.procedures import LEARN, PROCEDURES
 from documents.handover.runbook.routes import RouteWriter, numbered, routes_of
@@ -14,6 +15,7 @@ from documents.writing.markdown import bullets, escape, heading, join_blocks, li
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.operations import start_stages
+from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA
 from knowledge.estate.blueprint.parts import PartKind
@@ -22,12 +24,6 @@ from knowledge.text.briefing.what_happens import (
 )
 from knowledge.text.explanation import duration_text
 
-QUOTED_TASKS = (
-    "check-controller-after-failover",
-    "plan-full-copy-after-failover",
-    "rehearse-reversing-the-partnership",
-)
-"""Tasks whose own text stands in the chapter on failover."""
 _DEVICES = (
     PartKind.SMALL_SERVER,
     PartKind.WITNESS_NAS,
@@ -61,8 +57,8 @@ class _Runbook:
             for route, workloads in routes.items()
         ]
         self.sections = group_by_key(
-            (workload.name, f"2.{number}")
-            for number, workloads in enumerate(routes.values(), 1)
+            ((workload.name, route.leaves_site(self.blueprint)), f"2.{number}")
+            for number, (route, workloads) in enumerate(routes.items(), 1)
             for workload in workloads
         )
         self.procedures = {route.procedure for route in routes}
@@ -110,7 +106,7 @@ class _Runbook:
             time = self.words("no-estimate") if cell.way.stays_down else outage.text
             row = [str(self.stages[name]), *map(escape, (way.text, time, loss.text))]
             if is_failover:
-                row.append(self.context.join_distinct_with_commas(self.sections.get(name, ["–"])))
+                row.append(self._sections_for(recoveries[name]))
             alike.setdefault(tuple(row), []).append(name)
         columns = ["stage", "system", "way", "outage", "loss", *["section"] * is_failover]
         rows = [
@@ -118,6 +114,12 @@ class _Runbook:
             for (stage, *cells), systems in alike.items()
         ]
         return table(self.context.column_headings(*columns, area="runbook"), rows) if rows else ""
+
+    def _sections_for(self, recovery: Recovery) -> str:
+        home = self.blueprint.workloads[recovery.workload].site
+        leaves_site = recovery.incident is Incident.SITE or recovery.site not in ("", home)
+        sections = self.sections.get((recovery.workload, leaves_site), ["–"])
+        return self.context.join_distinct_with_commas(sections)
 
     def _host_failure(self) -> Iterator[str]:
         used = [c for c in self.blueprint.clusters.values() if self.blueprint.workloads_on(c.name)]

@@ -14,10 +14,10 @@ from documents.handover.runbook.procedures import BY_PRODUCT, Step, procedure_id
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, visible_single_line
-from facts.kinds.copy_kinds import copy_kinds_by_id
+from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep, copy_kinds_by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Role, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Role, Workload
 
 
 class Route(NamedTuple):
@@ -27,6 +27,11 @@ class Route(NamedTuple):
     source: str
     target: str
     uses_certificate: bool = False
+
+    def leaves_site(self, blueprint: Blueprint) -> bool:
+        """Return whether the copy is kept away from the site of the source."""
+        sites = {blueprint.clusters[name].site for name in (self.source, self.target)}
+        return len(sites) > 1 or self.procedure in copy_kind_ids_that_keep(Keeps.OFF_SITE)
 
 
 def routes_of(briefing: Briefing, workload: Workload) -> Iterator[Route]:
