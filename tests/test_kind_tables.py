@@ -41,6 +41,11 @@ MAY_NAME_A_COPY = {
         "knowledge/reasoning/inference/backup_beside_replica.py",
         "knowledge/reasoning/inference/stages.py",
     ],
+    "the commands that fail over to each kind": [
+        "documents/handover/runbook/document.py",
+        "documents/handover/runbook/procedures.py",
+        "documents/handover/runbook/routes.py",
+    ],
     "log shipping, which is SQL Server's own": [
         "knowledge/estate/assessment/backup_notes.py",
         "knowledge/estate/assessment/checks/databases.py",
