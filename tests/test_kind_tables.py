@@ -61,6 +61,7 @@ MAY_NAME_A_COPY = {
         "knowledge/search/methods/rows.py",
         "knowledge/search/methods/table.py",
         "knowledge/search/proposals/answers/azure_instead.py",
+        "knowledge/search/proposals/answers/offsite_backup.py",
         "knowledge/search/proposals/answers/protection.py",
         "knowledge/search/proposals/answers/tiny_sites.py",
         "knowledge/search/proposals/near_sites.py",
