@@ -8,6 +8,7 @@ from functools import partial
 from itertools import product, starmap
 
 from documents.handover.build.values import ClusterValues, values_of_all_clusters
+from documents.handover.parameters.columns import BUILT, COLUMNS
 from documents.handover.workbooks.spreadsheet import (
     HEAD,
     INPUT,
@@ -36,7 +37,6 @@ from knowledge.text.estate.protection import second_copy_option_label
 from knowledge.text.explanation import answer_text, decision_label, network_of, option_label
 
 _TITLES = ("project", "customer", "author", "version")
-_BUILT = ("built", "checked-by", "date")
 _NOTHING = Cell("—", MUTED)
 _HOST = ("host_edition", "host_cores", "host_memory")
 _ON_MACHINES = ("guest_layer", "host_layer", "second_copy", "replica_interval")
@@ -53,7 +53,7 @@ class _ParameterWorkbook:
         self.blueprint = context.blueprint
         self.clusters = values_of_all_clusters(context)
         self.fill = self.required_input_cell()
-        self.room = [Cell("", INPUT)] * len(_BUILT)
+        self.room = [Cell("", INPUT)] * len(BUILT)
         self.book = Book(self.text("handover.parameters"), context.advice.as_of, self.language)
 
     def to_xlsx_bytes(self) -> bytes:
@@ -72,7 +72,7 @@ class _ParameterWorkbook:
         return Cell(self.text("handover.to-fill-in"), MISSING, tuple(map(str, key)))
 
     def _add_table_sheet(self, name: str, rows: Iterable[Sequence[Cell]]) -> None:
-        columns = [(self.text(f"handover.column.{key}"), width) for key, width in _COLUMNS[name]]
+        columns = [(self.text(f"handover.column.{key}"), width) for key, width in COLUMNS[name]]
         title = self.text("handover.parameters") if name == "cover" else ""
         filled = [*rows] or [[_NOTHING] * len(columns)]
         self.book.add_table_sheet(self.text(f"handover.sheet.{name}"), columns, filled, title)
@@ -407,88 +407,3 @@ class _ParameterWorkbook:
             )
             title = Cell(question.title[self.language])
             yield [cell_for_user_text(point.name), title, Cell(decisions), *([Cell("", INPUT)] * 3)]
-
-
-_AS_BUILT = tuple(zip(_BUILT, (22.0, 12.0, 11.0), strict=True))
-_COLUMNS: dict[str, tuple[tuple[str, float], ...]] = {
-    "cover": (("item", 28), ("value", 90)),
-    "settings": (("site", 16), ("item", 38), ("value", 44), *_AS_BUILT),
-    "hosts": (
-        ("site", 16),
-        ("host", 10),
-        ("host-name", 18),
-        ("release", 14),
-        ("edition", 18),
-        ("cores", 12),
-        ("memory", 14),
-        ("sockets", 10),
-        ("installed-memory", 14),
-        ("drives", 12),
-        ("drive-size", 14),
-        ("serial", 18),
-        *_AS_BUILT,
-    ),
-    "ports": (
-        ("site", 16),
-        ("host", 10),
-        ("port", 7),
-        ("adapter", 16),
-        ("carries", 30),
-        ("speed", 18),
-        ("redundancy", 26),
-        ("virtual-switch", 26),
-        ("leads-to", 12),
-        ("switch-port", 14),
-        ("vlans", 14),
-        *_AS_BUILT,
-    ),
-    "addresses": (
-        ("site", 16),
-        ("host", 10),
-        ("network", 20),
-        ("over-ports", 11),
-        ("cluster-role", 36),
-        ("vlan", 10),
-        ("address", 18),
-        ("prefix", 12),
-        ("gateway", 18),
-        *_AS_BUILT,
-    ),
-    "volumes": (
-        ("site", 16),
-        ("use", 22),
-        ("volume-name", 18),
-        ("size", 12),
-        ("kept-on", 24),
-        ("file-system", 16),
-        ("resiliency", 20),
-        ("lun", 16),
-        *_AS_BUILT,
-    ),
-    "machines": (
-        ("site", 14),
-        ("workload", 18),
-        ("system", 16),
-        ("machine", 18),
-        ("processors", 11),
-        ("memory", 11),
-        ("disk", 11),
-        ("address", 15),
-        ("in-guest", 22),
-        ("by-cluster", 24),
-        ("second-copy", 20),
-        ("interval", 12),
-        ("copy-site", 14),
-        ("machine-role", 20),
-        *_AS_BUILT,
-    ),
-    "open-points": (
-        ("whom", 18),
-        ("question", 50),
-        ("bears-on", 50),
-        ("answer", 24),
-        ("owner", 16),
-        ("due", 12),
-    ),
-}
-"""Columns of the sheets with their widths."""
