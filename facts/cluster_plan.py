@@ -217,8 +217,24 @@ def first_wished_group_or_default(groups: Sequence[str], *wishes: str) -> str:
 
 def host_count_of_smallest_eligible_cluster(design: Design, workload: Entity, plan: Plan) -> int:
     """Return the number of hosts of the smallest planned cluster that a workload may run on."""
-    site, listed = design.site(str(workload.answers["site"])), workload.machines
-    asked, pinned = requested_group_and_cluster_number(design, workload.name)
+    _, pinned = requested_group_and_cluster_number(design, workload.name)
+    site = design.site(str(workload.answers["site"]))
+    hosts = [cluster.hosts for cluster in _eligible_clusters(design, workload, site, plan)]
+    return hosts[pinned - 1] if 0 < pinned <= len(hosts) else min(hosts)
+
+
+def is_copied_to_single_host(design: Design, workload: Entity, target: str, plan: Plan) -> bool:
+    """Return whether the plan of the site ``target`` has just one host for a workload's copies.
+
+    A product's lone host does not count: it is meant to stand beside the site's clusters.
+    """
+    first, *others = _eligible_clusters(design, workload, design.site(target), plan)
+    return first.hosts == 1 and not others and not first.is_lone_host
+
+
+def _eligible_clusters(design: Design, workload: Entity, site: Entity, plan: Plan) -> Plan:
+    listed = workload.machines
+    asked, _ = requested_group_and_cluster_number(design, workload.name)
     guessed = bool(listed) and all("product" in machine.doubts for machine in listed)
     product = (
         ""
@@ -235,5 +251,4 @@ def host_count_of_smallest_eligible_cluster(design: Design, workload: Entity, pl
     }
     if workload.answers.get("product") == CONTROLLER and not asked:
         groups.add(TEST_SYSTEMS)
-    hosts = [cluster.hosts for cluster in plan if cluster.group in groups]
-    return hosts[pinned - 1] if 0 < pinned <= len(hosts) else min(hosts)
+    return tuple(cluster for cluster in plan if cluster.group in groups)

@@ -26,6 +26,7 @@ from facts.cluster_plan import (
     PlannedCluster,
     cluster_plan_of_site,
     host_count_of_smallest_eligible_cluster,
+    is_copied_to_single_host,
     parse_cluster_plan,
 )
 from facts.design import WHOLE_DESIGN, Design, Entity, Link
@@ -118,6 +119,7 @@ class Answers:
     unstated_disks: Mapping[str, UnstatedDisks]
     dependants_limits: Mapping[str, tuple[DependantLimit, ...]]
     links: tuple[Link, ...] = ()
+    copied_to_single_host: frozenset[str] = frozenset()
 
 
 def resolve_all_answers(
@@ -187,6 +189,19 @@ def resolve_all_answers(
         unstated_disks=unstated_disks_by_workload(design, sites, workloads, kept),
         dependants_limits=tighter_loss_limits_from_dependants(design, workloads),
         links=design.links,
+        copied_to_single_host=_workloads_copied_to_single_host(design, workloads, plans),
+    )
+
+
+def _workloads_copied_to_single_host(
+    design: Design, workloads: Mapping[str, Mapping[str, Answer]], plans: Mapping[str, Plan]
+) -> frozenset[str]:
+    """Return the workloads whose copies go to one host of a site with several clusters."""
+    return frozenset(
+        name
+        for name, own in workloads.items()
+        if len(plan := plans.get(target := str(own["second_copy.site"].value), ())) > 1
+        if is_copied_to_single_host(design, design.workload(name), target, plan)
     )
 
 

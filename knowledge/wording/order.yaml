@@ -126,6 +126,8 @@ detail.per-array: {en: "{value} TB in each", ja: "装置あたり {value} TB"}
 detail.iops: {en: "for {value} IOPS at the site", ja: "サイト全体で {value} IOPS"}
 detail.replicating: {en: "with replication", ja: "レプリケーション機能付き"}
 detail.active-active: {en: "writable at both locations", ja: "アクティブ/アクティブ構成に対応"}
+detail.in-host: {en: "in host {value}", ja: "{value} 号機に搭載"}
+detail.in-hosts: {en: "in hosts {value}", ja: "{value} 号機に搭載"}
 detail.per-copy: {en: "{value} TB in each host that holds a copy", ja: "コピーを保持するホストごとに {value} TB"}
 detail.for-mirror: {en: "for the mirror links of the virtual SAN, on top of the servers' other ports", ja: "仮想 SAN のミラー用 (サーバーのほかのポートとは別)"}
 detail.outside-hosts: {en: "outside the hosts that hold a copy", ja: "コピーを保持するホストの外部に設置"}

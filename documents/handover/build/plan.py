@@ -8,6 +8,7 @@ from typing import Any
 
 from documents import native
 from documents.chapters.appendices.sources import list_newly_cited_sources
+from documents.handover.build.equal_steps import group_equal_steps, tasks_by_text
 from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.build.scope import Values
 from documents.handover.build.sequence import Entry, all_steps_in_working_order
@@ -20,6 +21,7 @@ from documents.handover.build.steps import (
 )
 from documents.handover.build.values import ClusterValues, values_of_all_clusters
 from documents.writing.context import Context
+from documents.writing.grouping import group_by_key
 from documents.writing.markdown import (
     bullets,
     escape,
@@ -30,9 +32,9 @@ from documents.writing.markdown import (
     visible_single_line,
 )
 from documents.writing.plain_text import strip_markdown_formatting
-from knowledge.advice import Advice, Noted
+from knowledge.advice import Advice
 from knowledge.guidance import guidance
-from knowledge.text.explanation import noted_name, noted_texts
+from knowledge.text.explanation import noted_name
 from knowledge.verdicts import FIRM
 
 _DECIDE = ("platform", "host_storage", "witness", "machine_storage", "network_pattern")
@@ -59,6 +61,7 @@ PARTLY_SCRIPTED = (
     "set-recovery-points",
 )
 """The tasks of which a script leaves a part to the engineer."""
+_MAX_NAMED = 2
 _MAX_SHOWN = 8
 """How many entries of a list the document shows; values.json has them all."""
 
@@ -104,6 +107,7 @@ class _Plan:
                 if step.id != "check"
             ]
         self.entries = all_steps_in_working_order(self.values)
+        self.steps = group_equal_steps(self.entries, self.values)
         for cluster, values in self.values.items():
             values["ManualSteps"] = list(self._manual_steps_the_check_cannot_verify(cluster))
         project = escape(str(context.answers.design["project"].value))
@@ -120,16 +124,15 @@ class _Plan:
         blocks.append(bullets(self.text(f"handover.build.use.{n}") for n in range(1, 6)))
         blocks += self._warnings_before_building()
         blocks += [heading(2, self.text("handover.column.step")), self._step_overview_table()]
-        for number, entry in enumerate(self.entries, 1):
-            blocks.append(
-                heading(3, f"{number}. {escape(entry.cluster.label)}: {self._step_title(entry)}")
-            )
+        for number, alike in enumerate(self.steps, 1):
+            entry = alike[0]
+            blocks.append(heading(3, f"{number}. {self._places(alike)}: {self._step_title(entry)}"))
             if entry.step:
                 blocks += self._scripted_step_blocks(entry, entry.step)
+                for own in alike:
+                    blocks += self._command_blocks(self.values[own.cluster], entry.step)
             else:
-                text = (
-                    self._manual_task_text(entry.tasks, entry.text) if entry.tasks else entry.text
-                )
+                text = self._manual_task_text(alike) if entry.tasks else entry.text
                 blocks.append(self.text("handover.build.by-hand", text=text))
         blocks += [
             heading(2, self.text("handover.build.after")),
@@ -145,10 +148,11 @@ class _Plan:
 
         Only steps that come before the check count.
         """
-        for number, entry in enumerate(self.entries, 1):
+        for number, alike in enumerate(self.steps, 1):
+            entry, is_own = alike[0], any(own.cluster is cluster for own in alike)
             if entry.slot == "check":
                 return
-            if entry.cluster is cluster and not entry.step and not entry.compared:
+            if is_own and not entry.step and not entry.compared:
                 yield {
                     "Number": number,
                     "Title": strip_markdown_formatting(self._step_title(entry)),
@@ -169,6 +173,12 @@ class _Plan:
                 )
                 yield f"{escape(site)}: {undecided}"
 
+    def _places(self, alike: Sequence[Entry]) -> str:
+        """Return the clusters that share a step, or one word for all of many."""
+        if len(alike) == len(self.clusters) > _MAX_NAMED:
+            return self.text("handover.build.everywhere")
+        return self.context.join_distinct_with_commas(escape(own.cluster.label) for own in alike)
+
     def _step_title(self, entry: Entry) -> str:
         if entry.step:
             return self.text(f"handover.step.{entry.step.id}")
@@ -187,26 +197,35 @@ class _Plan:
         rows = [
             [
                 str(number),
-                escape(entry.cluster.label),
-                self._step_title(entry),
-                self._where_step_runs_text(entry),
+                self._places(alike),
+                self._step_title(alike[0]),
+                self._where_step_runs_text(alike[0]),
             ]
-            for number, entry in enumerate(self.entries, 1)
+            for number, alike in enumerate(self.steps, 1)
         ]
         return table(columns, rows)
 
-    def _manual_task_text(self, tasks: Sequence[Noted], rest: str) -> str:
-        """Return the text of some tasks, or ``rest`` if a script leaves only that part to do."""
+    def _manual_task_text(self, entries: Sequence[Entry]) -> str:
+        """Return the text of a manual task, with the workloads that it concerns or leaves out."""
         parts = []
-        reasons = self.context.advice.reasons
-        texts = {rest: tasks} if rest else noted_texts(tasks, self.language, reasons)
+        texts = group_by_key(
+            (text, task)
+            for entry in entries
+            for text, tasks in tasks_by_text(entry).items()
+            for task in tasks
+        )
         for text, alike in texts.items():
             parts.append(prose(text))
             if names := dict.fromkeys(task.name for task in alike if task.subject != "site"):
                 parts.append(f"({self.context.escape_and_join_names(names)})")
             if any(task.status != FIRM for task in alike):
                 parts.append(self.text("handover.build.perhaps"))
-        return " ".join(parts)
+        return " ".join([*parts, *self._exemption_texts(entries)])
+
+    def _exemption_texts(self, entries: Sequence[Entry]) -> Iterator[str]:
+        if exempt := [escape(name) for entry in entries for name in entry.exempt]:
+            names = self.context.join_distinct_with_commas(exempt)
+            yield self.text("handover.build.except", names=names)
 
     def _scripted_step_blocks(self, entry: Entry, step: Step) -> Iterator[str]:
         values = self.values[entry.cluster]
@@ -223,6 +242,8 @@ class _Plan:
             yield self.text("handover.build.rest")
             yield bullets(map(self.context.escaped_phrase, rests))
         yield f"{self.text('handover.column.runs-on')}: {self._where_step_runs_text(entry)}"
+
+    def _command_blocks(self, values: Values, step: Step) -> Iterator[str]:
         command = f".\\{step.script}.ps1 -Site {powershell_string_literal(values['Name'])}"
         if step.id == "features":
             for host in values["Hosts"]:

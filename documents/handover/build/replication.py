@@ -59,6 +59,19 @@ class Replication:
         }
 
     @property
+    def is_left_to_other_clusters(self) -> bool:
+        """Whether only other clusters of the site send or receive replicas."""
+        blueprint = self.scope.blueprint
+        ends = {
+            vm.cluster
+            for workload in blueprint.workloads.values()
+            if workload.copy and workload.copy.kind == HYPER_V_REPLICA
+            for vm in workload.machines
+        }
+        sites = {blueprint.clusters[name].site for name in ends}
+        return self.name not in ends and self.scope.site in sites
+
+    @property
     def needs_certificate_per_host(self) -> bool:
         """Whether each of several hosts needs its own certificate, because there is no broker."""
         return (

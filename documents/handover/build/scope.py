@@ -8,6 +8,7 @@ from typing import Any
 from documents.handover.build.parameters import FILL_IN, NOTHING, Parameters
 from documents.writing.context import Context
 from documents.writing.markdown import visible_single_line
+from knowledge.advice import Noted, in_order
 from knowledge.estate.blueprint.cable_plan import Port
 from knowledge.estate.blueprint.model import Machine, Role, Workload
 
@@ -66,7 +67,18 @@ class ClusterScope:
 
     @cached_property
     def _task_ids_with_subject_names(self) -> set[tuple[str, str]]:
-        return {(task.id, task.name) for task in self.advice.tasks}
+        return {(task.id, task.name) for task in self.known_tasks}
+
+    @cached_property
+    def known_tasks(self) -> list[Noted]:
+        """The tasks of this cluster's advice; for workloads at home elsewhere, the design's."""
+        if self.advice is self.context.advice:
+            return [*self.advice.tasks]
+        names = self.blueprint.workloads.keys() - {workload.name for workload in self.workloads}
+        others = {("workload", name) for name in names}
+        own = (task for task in self.advice.tasks if (task.subject, task.name) not in others)
+        rest = (task for task in self.context.advice.tasks if (task.subject, task.name) in others)
+        return [*in_order((*own, *rest))]
 
     @cached_property
     def workload_slices_of_all_clusters(self) -> list[Workload]:

@@ -7,12 +7,13 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
+from documents.handover.build.cluster_tasks import tasks_done_at_cluster, workloads_exempt_from
 from documents.handover.build.manual_steps import manual_step_texts
-from documents.handover.build.rehearsals import RUNBOOK_TASKS, rehearsal_steps
+from documents.handover.build.rehearsals import rehearsal_steps
 from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
 from documents.handover.build.values import ClusterValues
-from documents.writing.markdown import escape
+from documents.writing.markdown import bullets, escape
 from knowledge.advice import Noted
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
@@ -41,6 +42,7 @@ _STAGES = (
     ),
     ("failure-tests",),
     ("machines", "guests"),
+    ("guest-disks", "guest-validation", "guest-cluster"),
     ("broker", "replica-firewall", "replica-server"),
     ("replication",),
     ("copies",),
@@ -48,7 +50,7 @@ _STAGES = (
     ("tests",),
     ("operation",),
 )
-"""Every cluster finishes a stage before any begins the next. In a slot, manual steps come first."""
+"""Every cluster finishes a slot before any begins the next. In a slot, manual steps come first."""
 _POSITIONS = {
     slot: (stage, index) for stage, slots in enumerate(_STAGES) for index, slot in enumerate(slots)
 }
@@ -71,6 +73,24 @@ _TASK_SLOTS = {
     "witness": ("set-cloud-witness-by-identity",),
     "pool": ("define-",),
     "machines": ("convert-from-vsphere",),
+    "guest-validation": ("validate-guest-cluster",),
+    "guest-cluster": (
+        "give-guest-cluster-",
+        "set-group-witness",
+        "set-dag-witness",
+        "loosen-guest-heartbeat",
+        "prepare-availability-group",
+        "set-up-generic-role",
+        "set-up-group-over-two-sites",
+        "set-automatic-failover",
+        "set-synchronous-commit",
+        "copy-sql-logins-and-jobs",
+        "ship-logs-from-every-replica",
+        "back-up-inside-guests",
+        "back-up-sql-logs-inside",
+        "check-exchange-backup",
+        "prepare-vhd-set-backup",
+    ),
     "broker": (
         "prepare-broker-account",
         "issue-replica-certificates",
@@ -90,8 +110,6 @@ _REST_SLOTS = {
     "set-recovery-points": "copies",
 }
 """Scripted tasks whose manual part is due at another time than the script."""
-_AT_BOTH_ENDS = ("issue-replica-certificates", "open-replica-https")
-_AT_THE_RECEIVER = "connect-replica-adapters"
 _COMPARED = ("machines", "stop-action")
 """Manual steps whose result the check script verifies."""
 
@@ -101,7 +119,7 @@ class Entry:
     """One step of the plan: a script with its tasks, a manual task, or a manual step with a text.
 
     If a manual task has a ``text``, that text is the part of the task that a script leaves to do by
-    hand.
+    hand. A task leaves the VMs of the ``exempt`` workloads alone.
     """
 
     cluster: ClusterValues
@@ -111,15 +129,16 @@ class Entry:
     title: str = ""
     text: str = ""
     compared: bool = False
+    exempt: tuple[str, ...] = ()
 
 
 def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list[Entry]:
     """Return all steps of all clusters in order. A task that no script covers is a manual step."""
     ranks = {cluster: rank for rank, cluster in enumerate(clusters)}
 
-    def position(entry: Entry) -> tuple[int, int, int, bool]:
+    def position(entry: Entry) -> tuple[int, int, bool, int]:
         stage, index = _POSITIONS[entry.slot]
-        return stage, ranks[entry.cluster], index, entry.step is not None
+        return stage, index, entry.step is not None, ranks[entry.cluster]
 
     entries: list[Entry] = []
     for cluster, values in clusters.items():
@@ -132,7 +151,7 @@ def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list
 def _scripted_and_manual_steps_for_tasks(
     cluster: ClusterValues, values: Values, *, first: bool
 ) -> Iterator[Entry]:
-    cluster_tasks = list(_tasks_done_at_cluster(cluster, first=first))
+    cluster_tasks = list(tasks_done_at_cluster(cluster, first=first))
     roles = {vm.workload for vm in cluster.running_machines if cluster.is_cluster_role(vm)}
     scripted: dict[Step, list[Noted]] = {step: [] for step in applicable_scripted_steps(values)}
     manual: dict[tuple[str, str, str], list[Noted]] = defaultdict(list)
@@ -150,25 +169,11 @@ def _scripted_and_manual_steps_for_tasks(
                     step.id if step else _sequence_slot_for_task(task.id, phase)
                 )
                 manual[slot, task.id, ""].append(task)
-    for (slot, _, rest), alike in manual.items():
-        yield Entry(cluster, slot, tasks=tuple(alike), text=rest)
+    for (slot, task_id, rest), alike in manual.items():
+        exempt = workloads_exempt_from(cluster, task_id)
+        yield Entry(cluster, slot, tasks=tuple(alike), text=rest, exempt=exempt)
     for step, covered in scripted.items():
         yield Entry(cluster, step.id, step, tuple(covered))
-
-
-def _tasks_done_at_cluster(cluster: ClusterValues, *, first: bool) -> Iterator[Noted]:
-    """Yield the tasks done at a cluster. Tasks of the whole design go to the first cluster."""
-    owners = {"site": {cluster.site}, "workload": {workload.name for workload in cluster.workloads}}
-    copies = cluster.replication.copies
-    replicated = {workload.name for workload, _ in copies}
-    received = {source.name for source, copy in copies if copy.target == cluster.cluster.name}
-    for task in cluster.advice.tasks:
-        if task.id in (*_AT_BOTH_ENDS, _AT_THE_RECEIVER) and task.name in replicated:
-            is_own = task.id in _AT_BOTH_ENDS or task.name in received
-        else:
-            is_own = task.name in owners[task.subject] if task.subject in owners else first
-        if is_own and task.id not in RUNBOOK_TASKS:
-            yield task
 
 
 def _sequence_slot_for_task(task: str, phase: str) -> str:
@@ -178,6 +183,7 @@ def _sequence_slot_for_task(task: str, phase: str) -> str:
 
 def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
     yield from _planned_change_steps_if_first_cluster(cluster)
+    yield from _guest_cluster_steps(cluster)
     storage = "two-storages" if cluster.has_replicated_storage else "volumes"
     for name, slot, needed in (
         ("windows", "features", True),
@@ -238,6 +244,22 @@ def _steps_for_data_exceeding_one_volume(cluster: ClusterValues, values: Values)
         if volume_gb and needed_gb > volume_gb:
             needed = f"{math.ceil(needed_gb):,}"
             yield _manual_step_entry(cluster, name, slot, needed=needed, volume=f"{volume_gb:,}")
+
+
+def _guest_cluster_steps(cluster: ClusterValues) -> Iterator[Entry]:
+    context = cluster.context
+    attaching = [own for own in cluster.guest_clusters if own.disks and own.workload.direct_storage]
+    if disks := [
+        context.text(f"handover.guest.disk.{use}", name=escape(guests.name))
+        + (f": {gb:,} GB" if gb else "")
+        for guests in attaching
+        for use, gb in guests.disks.items()
+    ]:
+        yield _manual_step_entry(cluster, "guest-luns", "multipath", disks=f"\n\n{bullets(disks)}")
+    for step, concerned in (("guest-disks", attaching), ("guest-cluster", cluster.guest_clusters)):
+        if concerned:
+            names = context.escape_and_join_names([guests.name for guests in concerned])
+            yield _manual_step_entry(cluster, step, step, names=names)
 
 
 def _manual_step_entry(cluster: ClusterValues, name: str, slot: str, **values: str) -> Entry:

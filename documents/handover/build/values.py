@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
+from documents.handover.build.guest_clusters import GuestCluster
 from documents.handover.build.networks import Networks
 from documents.handover.build.parameters import FILL_IN, NOTHING, Parameters
 from documents.handover.build.replication import Replication
@@ -67,6 +68,15 @@ class ClusterValues(ClusterScope):
     def replication(self) -> Replication:
         """The Hyper-V Replica copies that leave or reach this cluster."""
         return Replication(self)
+
+    @cached_property
+    def guest_clusters(self) -> list[GuestCluster]:
+        """The guest clusters whose members run on this cluster."""
+        return [
+            GuestCluster(self, workload, workload.group)
+            for workload in self.workloads
+            if workload.group and workload.group.votes
+        ]
 
     @property
     def witness_location_key(self) -> str:
@@ -133,7 +143,7 @@ class ClusterValues(ClusterScope):
                 for workload in self.workloads
                 if workload.copy and workload.copy.certain
             ],
-            "GuestClusters": list(self._guest_cluster_quorum_values()),
+            "GuestClusters": [guests.script_values() for guests in self.guest_clusters],
             "CheckByHand": list(self._subjects_to_check_by_hand()),
         }
 
@@ -220,9 +230,15 @@ class ClusterValues(ClusterScope):
 
     @property
     def usable_capacity_gb(self) -> int | None:
-        """The usable size of all volumes together, or None if it is unknown."""
-        usable = self.cluster.storage.usable_bytes
-        return usable // GIB if usable else None
+        """The usable size of the hosts' volumes together, or None if it is unknown.
+
+        The LUNs of guest clusters come out of the array first; the rest divides evenly.
+        """
+        usable = (self.cluster.storage.usable_bytes or 0) // GIB
+        if taken := sum(guests.gb_beside_host_volumes for guests in self.guest_clusters):
+            usable = max(0, usable - taken)
+            usable -= usable % len(self.host_numbers)
+        return usable or None
 
     @property
     def _max_volume_gb(self) -> int:
@@ -320,7 +336,7 @@ class ClusterValues(ClusterScope):
             "ShutsDown": self.has_task("shut-down-with-the-host", vm.workload),
             "Processors": vm.size.processors,
             "MemoryGB": vm.size.memory,
-            "DiskGB": vm.size.disk and vm.size.disk - vm.size.shared,
+            "DiskGB": vm.size.own_disk_gb,
             "Apart": visible_single_line(vm.apart) or None,
             "Room": room if self.cluster.stretched else None,
             "Priority": _HIGH_PRIORITY
@@ -359,21 +375,6 @@ class ClusterValues(ClusterScope):
             "Synchronous": copy.synchronous,
             "MachineCount": len(workload.machines_in_roles(Role.REPLICA, Role.STANDBY)),
         }
-
-    def _guest_cluster_quorum_values(self) -> Iterator[Values]:
-        for workload in self.workloads:
-            if (group := workload.group) and group.votes:
-                yield {
-                    "Workload": visible_single_line(workload.name),
-                    "Kind": group.kind,
-                    "Votes": group.votes,
-                    "RemoteVotes": group.remote_votes,
-                    "Witness": group.witness
-                    and {
-                        "Kind": group.witness.kind,
-                        "Location": group.witness.location.value,
-                    },
-                }
 
     def _subjects_to_check_by_hand(self) -> Iterator[str]:
         """Yield what the check script cannot see and what has no script values of its own."""

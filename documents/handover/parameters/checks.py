@@ -13,6 +13,13 @@ from documents.handover.parameters.values import COMPUTER_NAMES, IN_MANAGEMENT, 
 Cells = Sequence[tuple[Key, str | int]]
 _Network = IPv4Network | IPv6Network
 _ADDRESS_KEY_LENGTH = 5
+_UNIQUE_LIKE = {
+    "guest-name": "cluster-name",
+    "guest-address": "cluster-address",
+    "guest-iscsi": "iscsi-portal",
+    "guest-disk": "volume-disk",
+}
+"""The values of guest clusters, and the values of the hosts that are unique in the same scopes."""
 
 
 class Conflict(NamedTuple):
@@ -46,7 +53,7 @@ def _scopes_where_value_must_be_unique(
 
     An address of a network that is not routed may repeat in another cluster.
     """
-    cluster, kind = key[:2]
+    cluster, kind = key[0], _UNIQUE_LIKE.get(key[1], key[1])
     if kind in IN_MANAGEMENT or (kind == "address" and "management" in key[2:]):
         yield ("address",)
     if kind in ("address", *IN_MANAGEMENT, *PORTALS):

@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from itertools import product, starmap
 
+from documents.handover.build.guest_clusters import GuestCluster
 from documents.handover.build.values import ClusterValues, values_of_all_clusters
 from documents.handover.parameters.columns import BUILT, COLUMNS
 from documents.handover.workbooks.spreadsheet import (
@@ -130,7 +131,8 @@ class _ParameterWorkbook:
     def _cluster_setting_rows(self) -> Iterator[list[Cell]]:
         """Yield a row for each decision about a cluster, and for each value to enter for it."""
         for values in self.clusters:
-            for item, cell in self._setting_labels_and_cells(values):
+            of_guests = self._guest_input_labels_and_cells(values)
+            for item, cell in (*self._setting_labels_and_cells(values), *of_guests):
                 yield [cell_for_user_text(values.label), Cell(item), cell, *self.room]
 
     def _setting_labels_and_cells(self, values: ClusterValues) -> Iterator[tuple[str, Cell]]:
@@ -142,7 +144,7 @@ class _ParameterWorkbook:
             yield answers[asked].question.label[self.language], cell
         for topic, definition in DECISIONS.items():
             if definition.subject == "site" and not network_of(topic):
-                cell = self.built_option_cell(topic, values)
+                cell = self._site_option_cell(topic, values)
                 if cell != _NOTHING:
                     yield decision_label(topic, self.language), cell
         yield from self._cluster_input_labels_and_cells(values)
@@ -153,6 +155,16 @@ class _ParameterWorkbook:
                     "handover.item.guest-quorum", name=visible_single_line(workload.name)
                 )
                 yield label, Cell(group)
+
+    def _site_option_cell(self, topic: str, values: ClusterValues) -> Cell:
+        is_idle = topic == "replica_broker" and values.replication.is_left_to_other_clusters
+        return _NOTHING if is_idle else self.built_option_cell(topic, values)
+
+    def _guest_input_labels_and_cells(self, values: ClusterValues) -> Iterator[tuple[str, Cell]]:
+        for guests in values.guest_clusters:
+            for label, key, is_required in guests.sheet_inputs():
+                cell = self.required_input_cell(values.key, *key)
+                yield label, cell if is_required else Cell("", INPUT, cell.key)
 
     def _input_label_and_cell(
         self, cluster: str, *key: str | int, required: bool = True, label: str = "", **words: object
@@ -349,6 +361,18 @@ class _ParameterWorkbook:
             use = Cell(self.text("handover.volume.machines"))
             for _ in range(count or 1):
                 yield [label, use, name, size, *decided, lun, *self.room]
+            for guests in values.guest_clusters:
+                yield from ([label, *cells, *self.room] for cells in self._guest_disk_cells(guests))
+
+    def _guest_disk_cells(self, guests: GuestCluster) -> Iterator[list[Cell]]:
+        name, kind = guests.name, self.built_option_cell("guest_storage", guests.name)
+        for use, gb in guests.disks.items():
+            size, lun = (
+                self.required_input_cell(guests.scope.key, part, name, use)
+                for part in ("guest-size", "guest-disk")
+            )
+            text = self.text(f"handover.guest.disk.{use}", name=visible_single_line(name))
+            yield [Cell(text), _NOTHING, Cell(gb) if gb else size, kind, _NOTHING, _NOTHING, lun]
 
     def _running_vm_rows(self) -> Iterator[list[Cell]]:
         """Yield a row for each running VM; a replica is listed in the row of its original."""
@@ -371,7 +395,7 @@ class _ParameterWorkbook:
             own = "other" if vm.guest_system == UNLISTED else vm.guest_system
             system = cell_for_user_text(answer_text(answer.question, own, self.language))
         unnamed = self.required_input_cell(cluster.site, "machine", workload.name, vm.number)
-        sizes = (vm.size.processors, vm.size.memory, vm.size.disk)
+        sizes = (vm.size.processors, vm.size.memory, vm.size.own_disk_gb)
         guest, host, copy, interval = protection
         target = _NOTHING
         if vm.role is Role.WITNESS:

@@ -12,11 +12,19 @@ from facts.visible_text import normalise_for_comparison
 PORTALS = ("iscsi-portal", "second-portal")
 IN_MANAGEMENT = ("gateway", "cluster-address", "broker-address")
 COMPUTER_NAMES = ("host-name", "cluster-name", "broker-name")
-_RANGES = {"prefix": (1, 128), "vlan": (0, 4094), "volume-size": (1, 1_000_000), "room": (1, 2)}
+_SIZES = ("volume-size", "guest-size")
+_RANGES = {
+    "prefix": (1, 128),
+    "vlan": (0, 4094),
+    **dict.fromkeys(_SIZES, (1, 1_000_000)),
+    "room": (1, 2),
+}
 _EXPECTED = {
     **dict.fromkeys(("address", "dns-servers", *PORTALS, *IN_MANAGEMENT), "address"),
     **dict.fromkeys(COMPUTER_NAMES, "name"),
     **dict.fromkeys(_RANGES, "number"),
+    **dict.fromkeys(("guest-address", "guest-iscsi", "guest-portal"), "address"),
+    "guest-name": "name",
     "name-pattern": "pattern",
     "subnet": "subnet",
     **dict.fromkeys(("domain", "dns-suffix"), "domain"),
@@ -71,13 +79,13 @@ def parse_parameter_value(kind: str, text: str) -> str | int:
             if re.fullmatch("[0-9A-F]+", digits):
                 return digits
         case "text":
-            is_path = kind in ("replica-folder", "witness")
+            is_path = kind in ("replica-folder", "witness", "guest-witness", "guest-disk")
             return text.translate(_YEN_AS_BACKSLASH) if is_path else text
     raise ValueError(text)
 
 
 def _parse_number_for_kind(kind: str, text: str) -> int:
-    if kind == "volume-size":
+    if kind in _SIZES:
         return int(to_number_in_unit_of_key("size_gb", text))
     if kind == "vlan" and normalise_for_comparison(text) in _UNTAGGED:
         return 0

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from facts.cluster_plan import QUESTION, format_cluster_plan, parse_cluster_plan
 from knowledge.advice import Advice
 from knowledge.briefing.choices.declared_changes import declared_changes, is_stated
 from knowledge.briefing.choices.recommendations import recommendation_for, requirements_at_stake
@@ -27,6 +28,7 @@ from knowledge.tables.choices import TradeEntry, trades_by_topic
 
 ALL_INSIDE, SMALL_POOL = "all-controllers-inside", "small-pool"
 SMALL_SERVER, SECOND_SITE, TWO_HOSTS = "small-server", "second-site", "two-hosts"
+ONE_RECOVERY_HOST = "recovery-site-of-one-host"
 _Changes = dict[str, list[Edit]]
 
 
@@ -129,6 +131,22 @@ def _two_hosts_only_if_sized(advice: Advice, trade: Trade, _: _Changes) -> _Chan
     return {} if is_sized else {TWO_HOSTS: []}
 
 
+def _second_host_per_cluster(advice: Advice, trade: Trade, declared: _Changes) -> _Changes:
+    """At a site of several clusters, the number of all its hosts is not that of one cluster."""
+    divided = [site for site in trade.sites if len(blueprint_of(advice).clusters_at(site)) > 1]
+    totals = [Point("site", (site,), "host_count") for site in divided]
+    edits = [(point, value) for point, value in declared[TWO_HOSTS] if point not in totals]
+    edits += ((point, None) for point in totals if is_stated(advice, point))
+    for site in divided:
+        if is_stated(advice, point := Point("site", (site,), QUESTION)):
+            grown = (
+                own if own.is_lone_host else replace(own, hosts=max(own.hosts, 2))
+                for own in parse_cluster_plan(str(answer_at(advice, point).value))
+            )
+            edits.append((point, format_cluster_plan(grown)))
+    return {TWO_HOSTS: edits}
+
+
 def _controller_at_other_site(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
     if trade.current == SMALL_SERVER or not (other := _other_site_of_domain(advice, trade.sites)):
         return {}
@@ -151,6 +169,7 @@ def _backup_copy_where_it_fits(advice: Advice, _: Trade, declared: _Changes) -> 
 
 _OPTIONS_THAT_DEPEND_ON_SITES: Mapping[str, Callable[[Advice, Trade, _Changes], _Changes]] = {
     "single-switch": _second_paths_at_all_sites,
+    ONE_RECOVERY_HOST: _second_host_per_cluster,
     SMALL_POOL: _two_hosts_only_if_sized,
     ALL_INSIDE: _controller_at_other_site,
     SITE_LOSS: _backup_copy_where_it_fits,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from math import inf
 
@@ -11,6 +11,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
 from knowledge.briefing.choices.trade_options import (
     ALL_INSIDE,
+    ONE_RECOVERY_HOST,
     SMALL_POOL,
     SMALL_SERVER,
     TWO_HOSTS,
@@ -20,6 +21,7 @@ from knowledge.briefing.choices.trade_options import (
 )
 from knowledge.briefing.decision_kinds import ACCEPT, Trade
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
+from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
 from knowledge.estate.assessment.corruption.coverage import has_data_without_remote_replica
 from knowledge.estate.assessment.failures.timing import restart_outage
@@ -41,7 +43,7 @@ from knowledge.search.proposals.candidates import is_recovery_site, is_small_sit
 from knowledge.search.proposals.conditions import is_basic_group
 from knowledge.tables.choices import trades_by_topic
 
-_TWO_LAYERS, _ONE_RECOVERY_HOST = "combined-clustering", "recovery-site-of-one-host"
+_TWO_LAYERS = "combined-clustering"
 
 
 def trades_of(advice: Advice) -> Iterator[Trade]:
@@ -73,10 +75,8 @@ def _trades_on_findings(advice: Advice) -> Iterator[Trade]:
             alike = (other for other in risks if other is risk or other.kind in entry.settles)
             facts = [(other.kind, name) for other in alike for name in other.firmly_affected_names]
             names = risk.firmly_affected_names
-            if risk.kind == _ONE_RECOVERY_HOST:
-                copies = (blueprint_of(advice).workloads[name].copy for name in names)
-                targets = dict.fromkeys(clusters[copy.target].site for copy in copies if copy)
-                yield build_trade(advice, risk.kind, facts=facts, sites=[*targets])
+            if risk.kind == ONE_RECOVERY_HOST:
+                yield from _trades_on_one_recovery_host(advice, names)
             elif risk.kind == ALL_INSIDE:
                 if not any(other.kind == "single-domain-controller" for other in risks):
                     yield build_trade(advice, risk.kind, facts=facts, sites=sites_of(advice, names))
@@ -85,6 +85,21 @@ def _trades_on_findings(advice: Advice) -> Iterator[Trade]:
             else:
                 sites = (clusters[name].site if name in clusters else name for name in names)
                 yield build_trade(advice, risk.kind, facts=facts, sites=[*dict.fromkeys(sites)])
+
+
+def _trades_on_one_recovery_host(advice: Advice, names: Iterable[str]) -> Iterator[Trade]:
+    """Yield a trade for the sites of one host, and one for those with other clusters beside it."""
+    blueprint = blueprint_of(advice)
+    targets = {
+        name: blueprint.clusters[copy.target].site
+        for name in names
+        if (copy := blueprint.workloads[name].copy)
+    }
+    by_kind = ((len(blueprint.clusters_at(site)) > 1, name) for name, site in targets.items())
+    for alike in group_by_key(by_kind).values():
+        facts = [(ONE_RECOVERY_HOST, name) for name in alike]
+        sites = [*dict.fromkeys(targets[name] for name in alike)]
+        yield build_trade(advice, ONE_RECOVERY_HOST, facts=facts, sites=sites)
 
 
 def _trades_on_site_loss(advice: Advice) -> Iterator[Trade]:

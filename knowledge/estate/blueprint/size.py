@@ -35,6 +35,11 @@ class Size:
         return self.disk or self.used
 
     @property
+    def own_disk_gb(self) -> float | None:
+        """The GB of the machine's disks without those that a guest cluster shares."""
+        return self.disk and self.disk - self.shared
+
+    @property
     def gb_on_host_volumes(self) -> float:
         """The GB planned for the machine's disks on the hosts' volumes; 0 if unstated."""
         return (self.stored or self.disk or self.used) - self.direct

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from math import ceil
 
 from facts.sections.machines import Machine as ListedMachine
 from facts.value_class import copy_with_changed_fields
-from knowledge.estate.blueprint.model import Cluster, Machine, Role, Workload
+from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Role, Workload
+from knowledge.estate.capacity.growth import PERCENT, grown_size_percent
 from knowledge.guidance import figure
 
 NODE_SIZE = "added-node-needs-a-system-disk"
+WITNESS_DISK = "disk-witness-needs-a-disk-of-its-own"
 _FILES = ("vhd-set", "shared-vhdx")
 
 
@@ -72,3 +75,19 @@ def with_shared_disks_marked_if_on_other_array(workload: Workload, cluster: Clus
         for vm in workload.machines
     )
     return replace(workload, machines=tuple(machines))
+
+
+def shared_disk_gb_by_use(blueprint: Blueprint, workload: Workload) -> dict[str, int | None]:
+    """Return the GB of a guest cluster's shared ``data``, with growth, and of its ``witness`` disk.
+
+    A disk that the cluster does not have is left out, and an unknown size is None.
+    """
+    disks: dict[str, int | None] = {}
+    shared = sum(vm.size.shared for vm in workload.machines_in_roles(Role.MEMBER))
+    storage = blueprint.choice("guest_storage", workload.name).option
+    if shared or (workload.guest_layer == "guest-cluster" and storage not in ("", "s2d")):
+        grown = grown_size_percent(blueprint, blueprint.clusters[workload.cluster], workload.name)
+        disks["data"] = ceil(shared * grown / PERCENT) or None
+    if workload.group and workload.group.witness and workload.group.witness.kind == "disk":
+        disks["witness"] = figure(WITNESS_DISK, "above_mb") // 1024 + 1
+    return disks

@@ -114,6 +114,7 @@ def workload_fact_cache_inputs(name: str, design: Design, answers: Answers) -> t
     handed_down = (
         answers.handed_down[site],
         answers.hosts.get(name),
+        name in answers.copied_to_single_host,
         answers.unstated_disks.get(name),
         answers.dependants_limits.get(name),
     )
@@ -256,6 +257,8 @@ def _set_fields_for_one_copy_target(
     fact.derive("target_demanded", "yes" if demanded else "no", "target_kind")
     for question_id in _TARGET_FIELDS:
         answer = answers.sites[target][question_id]
+        if question_id == "host_count" and name in answers.copied_to_single_host:
+            answer = replace(answer, value=1)
         fact.set_from_answer(f"target_{answer.question.field}", answer, f"site:{target}")
     _set_upgrade_field(fact, site, target, answers)
 

@@ -61,6 +61,7 @@ def _workload_groups_with_same_answers(design: Design, answers: Answers) -> Iter
             id(answers.workloads[name]),
             design.workload(name).overrides,
             answers.hosts.get(name),
+            name in answers.copied_to_single_host,
             answers.unstated_disks.get(name),
             _dependants_with_tighter_limits(answers, name),
         )

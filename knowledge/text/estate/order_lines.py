@@ -8,7 +8,10 @@ from math import ceil
 from typing import NamedTuple
 
 from facts.sections.prices import Kind
-from knowledge.estate.assessment.ordering.hardware import server_and_port_items
+from knowledge.estate.assessment.ordering.hardware import (
+    host_numbers_as_item_details,
+    server_and_port_items,
+)
 from knowledge.estate.assessment.ordering.item import FOR_SMALL_SERVER, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
@@ -243,8 +246,10 @@ def format_drive_size(gb: int) -> str:
 
 
 def _clusters_using_server_or_drive(blueprint: Blueprint, item: Item) -> list[Cluster]:
-    """Return the clusters that a server or drive item is for; empty for other items."""
+    """Return the clusters that servers, drives or their capacity are for; empty for other items."""
     clusters = blueprint.clusters_at(item.site)
+    if item.kind is Kind.HOST_CAPACITY:
+        return [own for own in clusters if {*host_numbers_as_item_details(own)} & {*item.details}]
     if item.kind is Kind.DRIVE:
         drives = dict(item.details)["per-host"], item.size_gb
         return [

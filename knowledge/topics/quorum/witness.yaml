@@ -21,6 +21,7 @@
     - {id: manage-cluster-quorum, section: Witness configuration}
   strength: required
   certainty: stated
+  values: {above_mb: 512}
   checked: 2026-12-25
 
 - id: disk-only-is-a-single-point-of-failure

@@ -38,6 +38,8 @@ build.values: {en: Its values, ja: 使用する値}
 build.guidance: {en: "Guidance: {said}", ja: "参考指針: {said}"}
 build.manual: {en: manual, ja: 手作業}
 build.by-hand: {en: "Manual step. {text}", ja: "手作業で実施します。{text}"}
+build.everywhere: {en: Everywhere, ja: 共通}
+build.except: {en: "Leave out the VMs of {names}, which have their own setting.", ja: "{names}の仮想マシンは、個別に設定するため対象外とする。"}
 build.perhaps: {en: Whether this is needed depends on an open question., ja: 要否は、未回答の質問によって決まります。}
 build.tasks:
   en: "It carries out these tasks of the design:"

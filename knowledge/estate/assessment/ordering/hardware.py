@@ -140,12 +140,13 @@ def _host_drive_items(
         size, at_least = space
         terabytes = max(1, ceil(size * hosts / (cluster.hosts or 1) / TB))
         capacity = Item(site, Kind.HOST_CAPACITY, terabytes, kind, at_least)
+        parts = [capacity]
         if kind != "s2d":
-            yield from split_capacity_by_media(blueprint, [cluster], capacity)
+            parts = split_capacity_by_media(blueprint, [cluster], capacity)
         elif terms.media.startswith("hdd"):
-            yield replace(capacity, details=(HARD_DISKS,))
-        else:
-            yield capacity
+            parts = [replace(capacity, details=(HARD_DISKS,))]
+        where = host_numbers_as_item_details(cluster)
+        yield from (replace(part, details=(*part.details, *where)) for part in parts)
     if kind == "s2d" and terms.media == "hdd-and-cache":
         cache_gb = s2d_cache_gb(host.total_drive_gb)
         yield Item(
@@ -157,11 +158,21 @@ def _host_drive_items(
         )
 
 
+def host_numbers_as_item_details(cluster: Cluster) -> Values:
+    """Return which hosts of the site an item goes into, if the site has several clusters."""
+    if len(cluster.plan) <= 1:
+        return ()
+    before, hosts = cluster.hosts_in_earlier_clusters, cluster.hosts or 1
+    if hosts == 1:
+        return (("in-host", before + 1),)
+    return (("in-hosts", f"{before + 1}–{before + hosts}"),)
+
+
 def _virtual_san_items(cluster: Cluster, hosts: int, space: UsableSpace) -> Iterator[Item]:
     """Yield capacity for all volumes in each host that holds a copy, and the mirroring ports."""
     (size, at_least), site, copies = space, cluster.site, cluster.storage.copies
     each, equipped = max(1, ceil(size / TB)), min(hosts, copies)
-    details = (("per-copy", each),)
+    details = (("per-copy", each), *host_numbers_as_item_details(cluster))
     yield Item(
         site, Kind.HOST_CAPACITY, each * equipped, cluster.storage.kind, at_least, details=details
     )

@@ -1,0 +1,60 @@
+"""Joins the equal steps of several clusters into one numbered step."""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from collections.abc import Hashable, Iterable, Mapping, Sequence
+from itertools import groupby
+
+from documents.handover.build.scope import Values
+from documents.handover.build.sequence import Entry
+from documents.handover.build.values import ClusterValues
+from documents.writing.grouping import group_by_key
+from knowledge.advice import Noted
+from knowledge.text.explanation import noted_texts
+from knowledge.verdicts import FIRM
+
+
+def group_equal_steps(
+    entries: Iterable[Entry], values: Mapping[ClusterValues, Values]
+) -> list[list[Entry]]:
+    """Return the entries of each numbered step. Every cluster keeps its own order."""
+    steps: list[list[Entry]] = []
+    for _, in_slot in groupby(entries, lambda entry: (entry.slot, entry.step)):
+        joined: list[tuple[Hashable, list[Entry]]] = []
+        for cluster, own in group_by_key((entry.cluster, entry) for entry in in_slot).items():
+            _join_in_order(joined, [(_content(entry, values[cluster]), entry) for entry in own])
+        steps += (alike for _, alike in joined)
+    return steps
+
+
+def tasks_by_text(entry: Entry) -> Mapping[str, Sequence[Noted]]:
+    """Return the tasks of a manual step by their text, which has the figures of its cluster."""
+    if entry.text:
+        return {entry.text: entry.tasks}
+    context = entry.cluster.context
+    reasons = ChainMap(entry.cluster.advice.reasons, context.advice.reasons)  # type: ignore[arg-type]  # never written to
+    return noted_texts(entry.tasks, context.language, reasons)
+
+
+def _join_in_order(
+    joined: list[tuple[Hashable, list[Entry]]], own: Sequence[tuple[Hashable, Entry]]
+) -> None:
+    """Add each entry of a cluster to an equal step, or else just before its next entry."""
+    end = len(joined)
+    for content, entry in reversed(own):
+        equal = next((at for at in reversed(range(end)) if joined[at][0] == content), None)
+        if equal is None:
+            joined.insert(end, (content, [entry]))
+        else:
+            joined[equal][1].append(entry)
+            end = equal
+
+
+def _content(entry: Entry, values: Values) -> Hashable:
+    """Return what a step tells the engineer, apart from whom it concerns and a script's values."""
+    if step := entry.step:
+        tasks = frozenset(task.id for task in entry.tasks)
+        return tasks, step.each_host_or_one_host(values), *step.applicable_record_ids(values)
+    is_firm = all(task.status == FIRM for task in entry.tasks)
+    return entry.title, frozenset(tasks_by_text(entry)), is_firm
