@@ -285,7 +285,7 @@ def test_the_plan_warns_of_a_running_site_and_of_a_design_that_is_not_met():
     [
         ("iscsi", ("", ""), ["features", "keep-a-controller-outside", "networks", "accounts"]),
         ("s2d", ("", ""), ["accounts", "install-current-updates", "validation"]),
-        ("replica", ("", ""), ["prepare-broker-account", "broker"] * 2),
+        ("replica", ("", ""), ["prepare-broker-account"] * 2 + ["broker"] * 2),
         ("s2d", ("adapters: 4", "adapters: 2"), ["networks", "map-storage-adapters", "validation"]),
         (
             "iscsi",

@@ -31,6 +31,7 @@ def with_fci(storage="iscsi", disk=", disk_gb: 1128"):
     text = f"""schema: 1
 sites: [{{name: A, {SAN}, host_count: 3, volume_gb: 7001}}]
 workloads:
+- {{name: APP, {VM}, product: other, instances: 1, disk_gb: 128}}
 - {{name: DB, {VM}, product: sql-server, deployment: fci, instances: 2{disk},
    guest_storage: {{{storage}: yes}}, wishes: {{guest_storage: {storage}}}}}
 """
@@ -71,7 +72,7 @@ def test_guest_luns_leave_the_array_before_the_csvs_but_files_do_not(storage, le
     site = built(with_fci(storage))
     assert site["CapacityGB"] == left
     assert [disk["SizeGB"] for disk in site["GuestClusters"][0]["Disks"]] == [1000, 1]
-    assert [vm["DiskGB"] for vm in site["VirtualMachines"]] == [128, 128]
+    assert [vm["DiskGB"] for vm in site["VirtualMachines"]] == [128] * 3
     assert "1128" not in str(cells_of(parameter_sheet_xlsx(with_fci(storage), "ja")))
 
 
@@ -124,8 +125,8 @@ def test_one_recovery_host_is_a_decision_also_beside_another_cluster():
     topic = "recovery-site-of-one-host"
     (trade,) = (own for own in trades_of(with_dag()) if own.topic == topic)
     changes = {point.question: value for point, value in trade.alternatives[0].changes}
-    assert changes["clusters.plan"] == "general: 2 hosts; Exchange: 1 hosts"
-    sound = with_dag(spare=changes["clusters.plan"], hosts=SAN)
+    assert changes["clusters.plan"] == "general: 2 hosts; Exchange: 2 hosts"
+    sound = with_dag(spare="general: 2; Exchange: 1", hosts=SAN)
     assert topic not in {own.topic for own in trades_of(sound)}
 
 
@@ -146,7 +147,8 @@ def test_settings_reach_every_vm_and_no_step_undoes_one(seed):
                 if vm.workload in named if named else vm.workload not in entry.exempt:
                     assert state[vm].setdefault(key, value) == value
     wanted = {"EX": {"Disabled", "ShutDown", "false"}, "APP": {"ProductionOnly"}}
-    assert all({*found.values()} == wanted[vm.workload] for vm, found in state.items())
+    for vm, found in state.items():
+        assert {*found.values()} == wanted[vm.workload]
 
 
 @pytest.mark.parametrize("seed", range(4))

@@ -5,7 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from facts.cluster_plan import QUESTION, format_cluster_plan, parse_cluster_plan
+from facts.cluster_plan import (
+    QUESTION,
+    PlannedCluster,
+    cluster_plan_of_site,
+    format_cluster_plan,
+    parse_cluster_plan,
+)
 from knowledge.advice import Advice
 from knowledge.briefing.choices.declared_changes import declared_changes, is_stated
 from knowledge.briefing.choices.recommendations import recommendation_for, requirements_at_stake
@@ -137,14 +143,20 @@ def _second_host_per_cluster(advice: Advice, trade: Trade, declared: _Changes) -
     totals = [Point("site", (site,), "host_count") for site in divided]
     edits = [(point, value) for point, value in declared[TWO_HOSTS] if point not in totals]
     edits += ((point, None) for point in totals if is_stated(advice, point))
-    for site in divided:
-        if is_stated(advice, point := Point("site", (site,), QUESTION)):
-            grown = (
-                own if own.is_lone_host else replace(own, hosts=max(own.hosts, 2))
-                for own in parse_cluster_plan(str(answer_at(advice, point).value))
-            )
-            edits.append((point, format_cluster_plan(grown)))
+    edits += (_plan_with_second_hosts(advice, site) for site in divided)
     return {TWO_HOSTS: edits}
+
+
+def _plan_with_second_hosts(advice: Advice, site: str) -> Edit:
+    """Give every single host a partner, because the spare host applies to all clusters."""
+    stated = parse_cluster_plan(str(advice.design.site(site).answers.get(QUESTION, "")))
+    point = Point("site", (site,), QUESTION)
+    unsized = (
+        PlannedCluster(own.group, own.hosts) for own in cluster_plan_of_site(advice.design, site)
+    )
+    plan = stated if is_stated(advice, point) else unsized
+    grown = (replace(own, hosts=max(own.hosts, 2)) for own in plan)
+    return point, format_cluster_plan(grown)
 
 
 def _controller_at_other_site(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
