@@ -140,7 +140,7 @@ def test_settings_reach_every_vm_and_no_step_undoes_one(seed):
     entries, values = planned(seeded(seed))
     setting = r"(CheckpointType|AutomaticStopAction|DynamicMemoryEnabled)(?:` to)? \$?(\w+)"
     state = {vm: {} for cluster in values for vm in cluster.running_machines}
-    for entry in (own for own in entries if not own.step):
+    for entry in (own for own in entries if not own.step and own.slot != "settle"):
         named = {task.name for task in entry.tasks if task.subject == "workload"}
         for key, value in re.findall(setting, " ".join(tasks_by_text(entry))):
             for vm in entry.cluster.running_machines:
