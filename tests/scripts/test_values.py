@@ -28,6 +28,24 @@ workloads:
 - {name: MAIL, site: Main, product: exchange, deployment: dag, memory: 8, processors: 2}
 """
 """Proposed hardware, guest clusters and a team under a switch."""
+WITH_GUEST_ISCSI = """schema: 1
+sites:
+- {name: Main, host_release: 2022, host_count: 2, adapters: 8, adapters_speed: from-10,
+   shared_storage: {iscsi: yes}}
+workloads:
+- {name: APP, site: Main, product: other, memory: 8, processors: 2, disk_gb: 100}
+- {name: SQL, site: Main, product: sql-server, deployment: fci, guest_storage: {iscsi: yes},
+   guest_witness: file-share, instances: 2, memory: 8, processors: 2, disk_gb: 500}
+"""
+GUEST_ENTRIES = {
+    ("guest-name", "SQL", "instance"): "ORDERS",
+    ("guest-address", "SQL", "instance", "Main"): "10.9.0.5",
+    ("guest-iscsi", "SQL", "1", "1"): "10.9.1.1",
+    ("guest-portal", "SQL", "1"): "10.9.1.200",
+    "guest-target": "iqn.2026-01.test.example:guests",
+    "guest-witness": "share",
+    "guest-disk": "data",
+}
 
 
 def leaves(value, path=""):
@@ -74,6 +92,7 @@ def test_the_check_compares_or_lists_every_value(built, build):
     estates = [
         *map(built, DESIGNS),
         build(variants(parse(WITH_THE_REST).design, "2026-12-25")[0].advice),
+        build(variants(parse(WITH_GUEST_ISCSI).design, "2026-12-25")[0].advice, GUEST_ENTRIES),
     ]
     paths = set()
     for estate in estates:
