@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from documents.handover.installation.texts import installation_tests
 from documents.handover.workbooks.spreadsheet import INPUT, Book, Cell, cell_for_user_text
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
@@ -110,6 +111,7 @@ class _AcceptanceTestWorkbook:
                     self._standard_test_row(site, name, names)
                     for name in ("test-failover", "planned-failover")
                 )
+            yield from (_TestRow(site, *texts) for texts in installation_tests(self.context, site))
             yield self._standard_test_row(site, "restore")
             yield from self._backup_store_and_log_tests(site)
             yield self._standard_test_row(site, "power-cycle")

@@ -14,6 +14,7 @@ from facts.sections.signatures import Signature
 from facts.versions.signed_versions import design_stored_in_signature, site_as_last_signed
 
 _SPEED = "replica_mbps"
+_PORT_SPEEDS = ("", "1g", "10g", "25g")
 
 
 def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
@@ -41,12 +42,17 @@ def _was_signed_before_1_8(design: Design) -> bool:
     return any(signature.ordered and not signature.concluded for signature in design.signed)
 
 
-def signed_quantity(design: Design, kind: Kind, site: str) -> int:
+def signed_quantity(design: Design, kind: Kind, site: str, of: str = "") -> int:
     """Return how much of an item without a model is signed for a site, if 1.7 or older began it."""
     if not _was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
         return 0
-    count = dict(design.signed[-1].ordered).get(f"{kind}// {signed.name}", "").partition(" ")[0]
+    count = dict(design.signed[-1].ordered).get(f"{kind}/{of}/ {signed.name}", "").partition(" ")[0]
     return int(count) if count.isdecimal() else 0
+
+
+def signed_switch_ports(design: Design, site: str) -> dict[str, int]:
+    """Return the signed Ethernet ports of a site by speed, if 1.7 or older began the order."""
+    return {speed: signed_quantity(design, Kind.SWITCH_PORT, site, speed) for speed in _PORT_SPEEDS}
 
 
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:

@@ -22,3 +22,11 @@ speed.from-25: {en: 25 Gbps, ja: 25 Gbps}
 speed.rdma: {en: 10 Gbps with RDMA, ja: 10 Gbps (RDMA)}
 speed.rdma-25: {en: 25 Gbps with RDMA, ja: 25 Gbps (RDMA)}
 title: {en: "Cable plan: {whom}", ja: "配線計画 ({whom})"}
+devices: {en: "Cable plan: other devices", ja: "配線計画 (ホスト以外の機器)"}
+about.devices: {en: "The table {table} shows the ports of each other new device.", ja: "ホスト以外の新規の機器について、1 台分の配線を表 {table} に示す。"}
+column.site: {en: "Site", ja: "サイト"}
+column.device: {en: "Device", ja: "機器"}
+column.ports: {en: "Ports", ja: "ポート数"}
+fabric: {en: "Fibre Channel switch {letter}", ja: "FC スイッチ {letter}"}
+host: {en: "Host {number}", ja: "ホスト {number}"}
+file-server: {en: "File server {number}", ja: "ファイル サーバー {number}"}

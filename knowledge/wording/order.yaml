@@ -245,7 +245,10 @@ spec.always.arbiter: {en: "a small server, VM or cloud service by the vendor's t
 spec.always.storage-software: {en: "counted in hosts; the vendor's licence unit is to be confirmed", ja: "数量はホストの台数 (ライセンスの単位はベンダーに要確認)"}
 spec.always.replication-software: {en: "counted in protected VMs; the vendor's licence unit, management server and restore points are to be confirmed", ja: "数量は保護する仮想マシンの台数 (ライセンスの単位、管理サーバー、復元ポイントの容量はベンダーに要確認)"}
 spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置または仮想アプライアンス"}
-spec.always.small-server: {en: "mirrored drives", ja: "ドライブはミラー構成"}
+spec.mirrored-drives: {en: "{drives} mirrored drives (SSD, {drive_gb} GB)", ja: "{drive_gb} GB の SSD {drives} 台 (ミラー構成)"}
+spec.pass-through: {en: "drives attached directly or by a pass-through HBA", ja: "ドライブは直結またはパススルー HBA で接続"}
+spec.power-loss: {en: "SSDs with power-loss protection", ja: "SSD は電源喪失保護付き"}
+spec.one-port: {en: "one {of} port", ja: "{of} 1 ポート"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
 spec.always.campus-link: {en: "redundant, as fast as the storage network", ja: "冗長構成、ストレージ用ネットワークと同じ速度"}
 spec.always.azure-capacity: {en: "room for the replicas", ja: "レプリカ用の容量"}

@@ -12,6 +12,7 @@ from diagrams.views import VIEWS, cached_picture_of_advice
 from documents.handover.acceptance_tests import acceptance_test_workbook
 from documents.handover.build.manual_steps import manual_step_texts
 from documents.handover.build.values import values_of_all_clusters
+from documents.handover.installation.texts import installation_steps
 from documents.handover.parameters.sheet import parameter_sheet_xlsx
 from documents.handover.sarif import sarif_json
 from documents.report import report
@@ -113,7 +114,8 @@ def test_storage_replica_is_named_counted_and_has_a_step():
     assert "to Annex by Storage Replica" in VIEWS["physical"].first_page_alternative_text(
         advice, "en"
     )
-    assert "Set up Storage Replica" in str(manual_step_texts(site_values(advice)))
+    cluster = site_values(advice)
+    assert "Set up Storage Replica" in str([*installation_steps(cluster.context, cluster.site)])
 
 
 def test_standby_stands_at_its_own_site_and_takes_over_there():

@@ -7,10 +7,12 @@ from collections.abc import Iterator
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape
+from knowledge.estate.assessment.ordering.installation import new_devices_at
 from knowledge.estate.blueprint.cable_plan import Cable
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.storage_parts import virtual_san_mirror_ports_per_host
-from knowledge.text.estate.cables import cable_row
+from knowledge.text.estate.cables import cable_row, device_port_ends, device_port_speed
+from knowledge.text.estate.order import infrastructure_part_label
 from knowledge.text.sentences import capitalise_first_letter
 
 _COLUMNS = ("port", "speed", "use", "other-end", "vlan")
@@ -39,6 +41,31 @@ def cable_plan_appendix(context: Context) -> Iterator[str]:
         head = context.column_headings(*(_COLUMNS[index] for index in used), area="cables")
         cells = ([row[index] or "–" for index in used] for row in rows)
         yield from context.table_with_caption(context.text("cables.title", whom=whom), head, cells)
+    yield from _device_table(context)
+
+
+def _device_table(context: Context) -> Iterator[str]:
+    alike = group_by_key(
+        (row, site) for site in context.sites for row in dict.fromkeys(_device_rows(context, site))
+    )
+    if rows := [[*row, context.display_names(sites, "site")] for row, sites in alike.items()]:
+        yield context.text_introducing_next_table("cables.about.devices")
+        columns = ("device", "ports", "speed", "other-end", "site")
+        head = context.column_headings(*columns, area="cables")
+        yield from context.table_with_caption(context.text("cables.devices"), head, rows)
+
+
+def _device_rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
+    blueprint, language = context.blueprint, context.language
+    for device in new_devices_at(blueprint, site):
+        if device.ports.quantity:
+            label = infrastructure_part_label(device.part, language, blueprint.sites[site])
+            yield (
+                escape(capitalise_first_letter(label)),
+                str(device.ports.quantity),
+                device_port_speed(device.ports, language) or "–",
+                context.join_distinct_with_commas(device_port_ends(device, language)),
+            )
 
 
 def _port_rows_of_one_host(context: Context, cluster: Cluster) -> tuple[tuple[str, ...], ...]:

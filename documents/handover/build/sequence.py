@@ -13,9 +13,9 @@ from documents.handover.build.rehearsals import rehearsal_steps
 from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
 from documents.handover.build.values import ClusterValues
+from documents.handover.installation.texts import installation_steps
 from documents.writing.markdown import bullets, escape
 from knowledge.advice import Noted
-from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.reasoning.explain.working_order import tasks_by_phase_in_working_order
 from knowledge.text.estate.planned_changes import (
@@ -196,7 +196,7 @@ def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iter
     ):
         if needed:
             yield _manual_step_entry(cluster, name, slot)
-    yield from _controller_and_witness_device_steps(cluster)
+    yield from _controller_and_installation_steps(cluster)
     if excess := disk_gb_beyond_planned_space(cluster.blueprint.machines_on(cluster.cluster.name)):
         yield _manual_step_entry(cluster, "expanding-disks", "machines", excess=f"{excess:,}")
     yield from _steps_for_data_exceeding_one_volume(cluster, values)
@@ -204,18 +204,15 @@ def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iter
         yield Entry(cluster, "copies", title=cluster.context.text("handover.manual"), text=text)
 
 
-def _controller_and_witness_device_steps(cluster: ClusterValues) -> Iterator[Entry]:
-    """Yield the steps for an added controller and, at a site's first cluster, for its devices."""
+def _controller_and_installation_steps(cluster: ClusterValues) -> Iterator[Entry]:
+    """Yield the steps for an added controller and, at a site's first cluster, its installation."""
     blueprint, name = cluster.blueprint, cluster.cluster.name
     if any(vm.cluster == name for vm in blueprint.added_controllers):
         yield _manual_step_entry(cluster, "added-controller", "guests")
     if name != blueprint.clusters_at(cluster.site)[0].name:
         return
-    devices = (PartKind.SMALL_SERVER, PartKind.WITNESS_NAS)
-    for part in blueprint.parts_used_by_site(cluster.site):
-        if part.kind in devices and part.state is Ownership.NEW:
-            step = f"{part.kind}.{part.of}" if part.of else part.kind
-            yield _manual_step_entry(cluster, step, "networks")
+    for slot, title, text in installation_steps(cluster.context, cluster.site):
+        yield Entry(cluster, slot, title=title, text=text)
 
 
 def _planned_change_steps_if_first_cluster(cluster: ClusterValues) -> Iterator[Entry]:

@@ -32,13 +32,13 @@ from knowledge.search.proposals.variants import proposal_of
 from knowledge.tables.cost_weights import LIST_PRICES, usd_per_core_by_edition
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.order import (
-    item_description,
     item_quantity_text,
     item_unit_label,
     order_caveat_sentences,
     order_list_footnotes,
     order_tables_by_site,
 )
+from knowledge.text.estate.order_lines import item_with_specification_text
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.sentences import join_phrases_for_table_cell
 
@@ -163,7 +163,7 @@ class _OrderBook:
         texts += [item_quantity_text(item, self.language)] if item.above_least else []
         return {
             "site": cell_for_user_text(item.site),
-            "item": cell_for_user_text(item_description(item, self.language)),
+            "item": cell_for_user_text(self._item_text(item)),
             "quantity": Cell(item.count, "count"),
             "unit": Cell(item_unit_label(item, self.language)),
             "price": Cell("" if price is None else float(price), "price"),
@@ -171,6 +171,16 @@ class _OrderBook:
             "remark": Cell(join_phrases_for_table_cell(texts, self.language), MUTED),
             "code": Cell(item.price_code, MUTED),
         }
+
+    def _item_text(self, item: Item) -> str:
+        """Return the name and specification of an item in the design or variant that orders it."""
+        owner = self.assessment
+        if item not in owner.order_items:
+            others = [assessment_of(other.advice) for other in proposal_of(self.advice).variants]
+            # no variant orders the other edition of a licence
+            with_site = [own for own in (owner, *others) if item.site in own.blueprint.sites]
+            owner = next((own for own in with_site if item in own.order_items), with_site[0])
+        return item_with_specification_text(owner.blueprint, item, self.language)
 
     def _item_cell_range(self, column: str) -> str:
         return f"${column}${_FIRST}:${column}${_FIRST + len(self.assessment.order_items) - 1}"

@@ -9,6 +9,7 @@ from itertools import product, starmap
 
 from documents.handover.build.guest_clusters import GuestCluster
 from documents.handover.build.values import ClusterValues, values_of_all_clusters
+from documents.handover.installation.sheets import add_installation_sheets
 from documents.handover.parameters.columns import BUILT, COLUMNS
 from documents.handover.workbooks.spreadsheet import (
     HEAD,
@@ -65,6 +66,7 @@ class _ParameterWorkbook:
         self._add_table_sheet("addresses", self._address_rows())
         self._add_table_sheet("volumes", self._volume_rows())
         self._add_table_sheet("machines", self._running_vm_rows())
+        add_installation_sheets(self.book, self.context)
         self._add_table_sheet("open-points", self._open_question_rows())
         return self.book.close_and_get_bytes()
 

@@ -138,6 +138,10 @@ class Blueprint:
     """The workloads' ``grounds``, in which a site of the same name would hide them."""
     signed_link_mbps: Mapping[str, int] = field(default_factory=dict, compare=False)
     """The bandwidth that the last signed version orders at each site."""
+    signed_switch_ports: Mapping[str, Mapping[str, int]] = field(
+        default_factory=dict, compare=False
+    )
+    """The Ethernet ports by site and speed in a signed order that release 1.7 or older began."""
 
     def ground_of(self, subject: str, name: str, cluster: str) -> Ground:
         """Return why a ``site`` or ``workload`` is refused."""

@@ -14,7 +14,7 @@ from facts.dependencies import resolve_dependencies
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
-from facts.versions.accepted_upgrades import signed_quantity
+from facts.versions.accepted_upgrades import signed_quantity, signed_switch_ports
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, built_choice_for_decision
@@ -190,6 +190,7 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
         signed_link_mbps={site: signed_quantity(design, Kind.LINE, site) for site in order},
+        signed_switch_ports={site: signed_switch_ports(design, site) for site in order},
         planned=planned_changes(design, order),
         guests_out_of_support=_workloads_with_guests_out_of_support(advice),
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from knowledge.estate.assessment.ordering.installation import Device, Ports
 from knowledge.estate.blueprint.cable_plan import Cable
 from knowledge.estate.blueprint.model import Site
 from knowledge.text.catalogue import phrase
@@ -46,3 +47,18 @@ def cable_row(cable: Cable, site: Site, language: str, *, on_s2d: bool) -> Cable
         switch_port=switch_port,
         vlan=phrase("cables.trunk", language) if "guest-service" in port.networks else vlan,
     )
+
+
+def device_port_ends(device: Device, language: str) -> list[str]:
+    """Return where the cable in each port of a device leads."""
+    places = (divmod(index, device.sides) for index in range(device.ports.quantity))
+    key = f"cables.{device.ports.leads_to}"
+    return [
+        phrase(key, language, letter=chr(ord("A") + side), number=server + 1)
+        for server, side in places
+    ]
+
+
+def device_port_speed(ports: Ports, language: str) -> str:
+    """Return the speed or type of a device's ports; empty if it is open."""
+    return phrase(f"order.type.{ports.speed}", language) if ports.speed else ""

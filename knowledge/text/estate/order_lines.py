@@ -35,6 +35,7 @@ from knowledge.text.estate.order import (
     short_item_text,
 )
 from knowledge.text.estate.places import cluster_name_within_site
+from knowledge.text.estate.quoting import device_ports_text, drive_requirement_texts
 from knowledge.text.sentences import comma_list
 
 _PART_OF = {
@@ -157,6 +158,12 @@ def worded_order_items(
             yield WordedItem(item, name, comma_list(filter(None, parts), language))
 
 
+def item_with_specification_text(blueprint: Blueprint, item: Item, language: str) -> str:
+    """Return an item as the rationale words it, for a list in which ports have their own rows."""
+    parts = _name_and_specification_parts(blueprint, item, (), language)
+    return comma_list(filter(None, parts), language)
+
+
 def _name_and_specification_parts(
     blueprint: Blueprint, item: Item, shares: Sequence[str], language: str
 ) -> list[str]:
@@ -169,6 +176,9 @@ def _name_and_specification_parts(
         details["workload"] = display_name_for_subjects(
             blueprint, [str(details["workload"])], language
         )
+    if ports := device_ports_text(blueprint, item, language):
+        details.pop("store-ports", None)
+        details.pop("array-ports", None)
     building = details.pop("building", None)
     name, *parts = item_description_parts(
         replace(item, details=(*details.items(),), change=None), language
@@ -203,7 +213,8 @@ def _name_and_specification_parts(
         blueprint.sites[item.site], int(building), language
     )
     place = phrase("order.detail.in-building", language, value=where) if where else ""
-    return [name, *parts, *shares, always, place, *planned_change_texts_of_item(item, language)]
+    parts += (*shares, always, *drive_requirement_texts(item, clusters, language), ports)
+    return [name, *parts, place, *planned_change_texts_of_item(item, language)]
 
 
 def _specification_for_customer(

@@ -105,3 +105,18 @@
       to be an administrator of its witness server; on a controller it would administer the domain.
     ja: Microsoft は、SMB 2 に対応する任意の機器と、複数のクラスターでの共用を認めており、ドメイン コントローラーを除外していない。ただし、Exchange にはファイル共有監視のサーバーの管理者権限が必要であり、ドメイン コントローラーではドメイン全体の管理者権限になる。
   checked: 2026-12-31
+
+- id: small-devices-take-switch-ports
+  en: >-
+    A small server gets 2 mirrored SSDs of 480 GB and 2 ports of 1 Gbps. A load balancer gets 2 ports as fast as
+    those of the VMs. A witness NAS, an arbiter or a USB device server gets 1 port of 1 Gbps.
+  ja: 小型サーバーは、480 GB の SSD 2 台のミラー構成とし、1 Gbps のポートを 2 つ設ける。ロード バランサーには、仮想マシン用と同じ速度のポートを 2 つ設ける。クォーラム監視用の NAS、アービター、USB デバイス サーバーは、1 Gbps の 1 ポートとする。
+  sources:
+    - {id: clustering-requirements, section: "Network adapters and cables"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: A device that serves users connects to both switches. The sizes are those of entry-level products, not worked out from the load.
+    ja: 利用者にサービスを提供する機器は、両方のスイッチに接続する。仕様はエントリー製品の目安であり、負荷から算定した値ではない。
+  values: {drives: 2, drive_gb: 480, server_ports: 2, ports: 1, gbps: 1}
+  checked: 2026-12-31

@@ -125,21 +125,11 @@ manual.windows: {en: Install Windows Server, ja: Windows Server のインスト�
 manual.windows.text:
   en: "Install the release and edition of the parameter sheet on every host, with the vendor's drivers and the same system drive letter. Name the ports alike on all hosts, as in the sheet (`Rename-NetAdapter`). The hosts need no network yet: bring this folder on removable or virtual media, and work at the console until their networks are set."
   ja: パラメーターシートのバージョンとエディションを全ホストにインストールし、ベンダーのドライバーを適用します。システム ドライブのドライブ文字は統一します。NIC の名前は、シートに合わせて全ホストでそろえます (`Rename-NetAdapter`)。この時点ではネットワークは不要です。このフォルダーは USB メモリや仮想メディアで持ち込み、ネットワークを構成するまではコンソールで作業します。
-manual.small-server.controller: {en: "Domain controller outside the cluster", ja: "クラスター外のドメイン コントローラーの構築"}
-manual.small-server.controller.text: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Make it a domain controller with DNS and the global catalog. Enter it as a DNS server of the hosts.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。"}
-manual.small-server.shares: {en: "Server for the witness", ja: "クォーラム監視用サーバーの構築"}
-manual.small-server.shares.text: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Join it to the domain, if there is one. It holds one witness share for each cluster.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。ドメインがある場合は参加させます。クォーラム監視用の共有は、クラスターごとにこのサーバーに作成します。"}
-manual.small-server.controller-and-shares: {en: "Server for a domain controller and the witness", ja: "ドメイン コントローラー兼クォーラム監視用サーバーの構築"}
-manual.small-server.controller-and-shares.text: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Make it a domain controller with DNS and the global catalog. Enter it as a DNS server of the hosts. It also holds one witness share for each cluster.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。クォーラム監視用の共有も、クラスターごとにこのサーバーに作成します。"}
-manual.small-server.controller-and-shares-in-vms: {en: "Server for a domain controller and the witness", ja: "ドメイン コントローラー兼クォーラム監視用サーバーの構築"}
-manual.small-server.controller-and-shares-in-vms.text: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Add only the Hyper-V role, and two VMs that start automatically. Make one a domain controller with DNS and the global catalog. Enter it as a DNS server of the hosts. Join the other to the domain; it holds the witness shares.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。Hyper-V の役割だけを追加し、自動的に起動する仮想マシンを 2 台作成します。1 台は、DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。もう 1 台はドメインに参加させ、クォーラム監視用の共有を置きます。"}
-manual.witness-nas: {en: "NAS for the witness", ja: "クォーラム監視用 NAS の設置"}
-manual.witness-nas.text: {en: "Set up the NAS apart from the power of the hosts. Turn on SMB signing, and create a local account and one share for each cluster.", ja: "NAS を、ホストとは別の電源に接続して設置します。SMB 署名を有効にし、ローカル アカウントと、クラスターごとの共有を作成します。"}
 manual.added-controller: {en: "Added domain controller", ja: "ドメイン コントローラーの追加"}
 manual.added-controller.text: {en: "Make the added VM a domain controller with DNS and the global catalog. Enter it as a further DNS server of the hosts.", ja: "追加する仮想マシンを、DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。"}
 manual.switches: {en: Physical switches, ja: 物理スイッチ}
 manual.switches.text:
-  en: Cable the hosts as in the parameter sheet. Ports under a virtual switch, and S2D ports that have a VLAN, carry tags (trunk). Make all other ports untagged members of their VLAN. The teams that the scripts create use no LACP or other link aggregation. The gateway and the DNS servers must answer in the management network.
+  en: Cable the hosts and other devices as in the parameter sheet. Ports under a virtual switch, and S2D ports that have a VLAN, carry tags (trunk). Make all other ports untagged members of their VLAN. The teams that the scripts create use no LACP or other link aggregation. The gateway and the DNS servers must answer in the management network.
   ja: パラメーターシートに従って配線します。仮想スイッチ配下のポートと、VLAN を指定した S2D 用のポートは、タグ付き (トランク) にします。その他のポートは、該当する VLAN のアクセス ポート (タグなし) にします。スクリプトが作成するチームでは、LACP などのリンク アグリゲーションを使用しません。管理用ネットワークから、ゲートウェイと DNS サーバーに通信できるようにしておきます。
 manual.dsm: {en: Multipath module of the vendor, ja: ベンダーのマルチパス モジュール}
 manual.dsm.text:
@@ -186,11 +176,7 @@ manual.smb-ports:
 manual.replica-network:
   en: "Limit Storage Replica to the network “{network}” (ports: {ports}) with `Set-SRNetworkConstraint`. That network has to reach the hosts that hold the other copy."
   ja: "`Set-SRNetworkConstraint` で、記憶域レプリカの通信を{network}ネットワーク (ポート {ports}) に限定する。このネットワークは、複製相手のホストまで到達できる必要がある。"
-manual.copy: {en: "Set up {kind} ({mode}, target: {site}).", ja: "{kind}を構成する ({mode}、複製先: {site})。"}
-manual.virtual-san: {en: "By the vendor's guide, not by these scripts: install the virtual SAN with its mirror links and arbiter, and create its iSCSI disks before the hosts connect to them.", ja: "ホストから接続する前に、ベンダーの手順書に従って仮想 SAN、ミラー用の回線、アービターを構成し、iSCSI ディスクを作成する (本書のスクリプトの対象外)。"}
 manual.active-arrays: {en: "By the vendor's guide, not by these scripts: pair the storage systems, set up their arbiter, and give every host paths to both.", ja: "ベンダーの手順書に従い、ストレージ装置のペアとアービターを構成し、全ホストに両方の装置へのパスを設ける (本書のスクリプトの対象外)。"}
-manual.copy.vendor: {en: "By the vendor's guide, not by these scripts: set up {kind} and its management server (target: {site}).", ja: "ベンダーの手順書に従い、{kind}と管理サーバーを構成する (複製先: {site}、本書のスクリプトの対象外)。"}
-manual.extend: {en: "Let the hosts at {site} receive replicas (a cluster needs a Replica Broker), then extend the replication from the replica site to them, every {minutes} minutes.", ja: "{site}のホストでレプリカの受信を有効にし (クラスターではレプリカ ブローカーが必要)、レプリカ サイトから {minutes} 分間隔の拡張レプリケーションを構成する。"}
 manual.copy-open: {en: "Replication is not decided. Answer the open questions and create this plan again.", ja: 複製方法は未定である。未回答の質問に回答し、本書を作成し直す。}
 manual.synchronous: {en: synchronous, ja: 同期}
 manual.asynchronous: {en: asynchronous, ja: 非同期}

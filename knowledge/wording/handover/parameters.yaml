@@ -41,6 +41,9 @@ column.built: {en: As built, ja: 構築結果}
 column.checked-by: {en: Checked by, ja: 確認者}
 column.date: {en: Date, ja: 確認日}
 column.site: {en: Site, ja: サイト}
+column.device: {en: "Device", ja: "機器"}
+column.device-port: {en: "Port of the device", ja: "機器のポート"}
+column.job: {en: "Function", ja: "機能"}
 column.host: {en: Host, ja: ホスト}
 column.host-name: {en: Computer name, ja: コンピューター名}
 column.release: {en: Release, ja: バージョン}

@@ -47,8 +47,8 @@ task.open-replica-https:
   ja: 受信側の全ホストで、受信規則 [Hyper-V Replica HTTPS Listener (TCP-In)] (ポート 443) を有効にする。切り戻しに備え、プライマリ側でも有効にする。接続は、`Test-VMReplicationConnection` で確認する。
 task.issue-replica-certificates:
   name: {en: Issue certificates for replication, ja: レプリケーション用証明書の発行}
-  en: Issue a certificate with private key, for client and server authentication, to each host, with the FQDN of the host as its name. For a cluster, also issue one with the FQDN of the broker to each node. They must chain to a root that the hosts of both sides trust, and be renewed before they expire.
-  ja: 各ホストに、ホストの FQDN を名前とする、秘密キー付きの証明書 (クライアント認証とサーバー認証用) を発行する。クラスターでは、ブローカーの FQDN の証明書も各ノードに発行する。両側のホストが信頼するルート証明書につながる証明書を使用し、有効期限が切れる前に更新する。
+  en: Use the organisation's certification authority; if there is none, first set up Active Directory Certificate Services or buy the certificates. Issue each host a certificate with private key, for client and server authentication, named by its FQDN. For a cluster, also issue one with the FQDN of the broker, and import that same certificate with its key on every node. Both sides must trust the root and reach its revocation list, even with one site down. Renew the certificates before they expire.
+  ja: 発行元には、組織の証明機関を使用する。証明機関がない場合は、先に Active Directory 証明書サービスを構築するか、証明書を購入する。各ホストに、ホストの FQDN を名前とする、秘密キー付きの証明書 (クライアント認証とサーバー認証用) を発行する。クラスターでは、ブローカーの FQDN の証明書も 1 枚発行し、同じ証明書を秘密キーとともに全ノードにインポートする。両側のホストでルート証明書を信頼し、片方のサイトの停止中も失効リストを参照できるようにする。証明書は、有効期限が切れる前に更新する。
 task.replicate-vhd-set-through-wmi:
   name: {en: Replicate the VHD Set through WMI, ja: WMI による VHD セットのレプリケーション}
   en: The shared disk of a guest cluster cannot be replicated with Hyper-V Manager or the cmdlets. Set it up with the WMI class `Msvm_CollectionReplicationService` and test the failover.

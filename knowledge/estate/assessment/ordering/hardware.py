@@ -11,13 +11,17 @@ from typing import NamedTuple
 from facts.kinds.storage_kinds import Link, storage_kind_ids_connected_by, storage_kinds_by_id
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
+from knowledge.estate.assessment.ordering.installation import (
+    BY_SPEED,
+    STORAGE,
+    SWITCH_SPEEDS,
+    new_devices_at,
+)
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
-from knowledge.estate.blueprint.backup import Backup
 from knowledge.estate.blueprint.model import Blueprint, Cluster
-from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
+from knowledge.estate.blueprint.parts import Part, PartKind
 from knowledge.estate.blueprint.storage_traffic import host_ports_to_smb_storage
 from knowledge.estate.blueprint.today import cluster_before_planned_changes
-from knowledge.estate.capacity.backup_store import PORTS, store_port_gbps_needed
 from knowledge.estate.capacity.bulk_data import bulk_data_share, has_enough_bulk_data_for_hard_disks
 from knowledge.estate.capacity.configurations import s2d_cache_gb
 from knowledge.estate.capacity.site_capacity import SiteCapacity, reserve_percent
@@ -25,15 +29,7 @@ from knowledge.estate.planning.storage_parts import PATHS, virtual_san_mirror_po
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import TB
 
-_SWITCH_SPEEDS = {
-    "below-10": "1g",
-    "from-10": "10g",
-    "rdma": "10g",
-    "from-25": "25g",
-    "rdma-25": "25g",
-}
-_ADAPTER_SPEEDS = {**_SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
-_BY_SPEED = ("", *_SWITCH_SPEEDS.values())
+_ADAPTER_SPEEDS = {**SWITCH_SPEEDS, "rdma": "10g-rdma", "rdma-25": "25g-rdma"}
 _ON_ETHERNET = storage_kind_ids_connected_by(Link.ISCSI, Link.SMB)
 _ISCSI_NETWORKS = {"iscsi-host", "iscsi-guest"}
 _HBAS = {
@@ -76,7 +72,7 @@ def hardware_items_for_site(
             space = usable_space_to_order(blueprint, cluster, capacities[cluster.name])
             yield from _virtual_san_items(cluster, attached, space)
     if "switches" not in terms.owned:
-        yield from _ethernet_switch_items(site, clusters, arrays, blueprint.sites[site].backup)
+        yield from _ethernet_switch_items(blueprint, site, clusters, arrays)
 
 
 def server_and_port_items(cluster: Cluster, count: int) -> Iterator[Item]:
@@ -216,20 +212,20 @@ def usable_space_to_order(
 
 
 def _ethernet_switch_items(
-    site: str, clusters: Sequence[Cluster], arrays: Sequence[Part], backup: Backup
+    blueprint: Blueprint, site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]
 ) -> Iterator[Item]:
     ports: Counter[str] = Counter()
     sides = 0
     for cluster in clusters:
         for port in (*cluster.host.ports, *host_ports_to_smb_storage(cluster)):
             if port.switch:
-                ports[_SWITCH_SPEEDS.get(port.speed, "")] += cluster.hosts or 1
+                ports[SWITCH_SPEEDS.get(port.speed, "")] += cluster.hosts or 1
                 sides = max(sides, port.switch)
     if not ports:
         return
-    fastest = max(ports, key=_BY_SPEED.index)
+    fastest = max(ports, key=BY_SPEED.index)
     iscsi = (
-        _SWITCH_SPEEDS.get(port.speed, "")
+        SWITCH_SPEEDS.get(port.speed, "")
         for cluster in clusters
         for port in cluster.host.ports
         if not _ISCSI_NETWORKS.isdisjoint(port.networks)
@@ -240,20 +236,26 @@ def _ethernet_switch_items(
             ports[speeds[storage_kinds_by_id()[array.of].link]] += array.ports
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")
-    ports.update(_backup_store_ports_by_speed(backup, fastest))
-    fastest = fastest and max(ports, key=_BY_SPEED.index)
+    ports = _with_ports_of_devices(blueprint, site, ports)
+    fastest = fastest and max(ports, key=BY_SPEED.index)
     at_least = not all(cluster.host.ports_settled and cluster.hosts for cluster in clusters)
     count = _count_switches_needed(ports.total(), sides, clusters)
     yield Item(site, Kind.SWITCH, count, fastest, at_least)
     yield from (Item(site, Kind.SWITCH_PORT, ports[speed], speed, at_least) for speed in ports)
 
 
-def _backup_store_ports_by_speed(backup: Backup, speed_of_hosts: str) -> dict[str, int]:
-    """Return the number of switch ports that a new backup store needs, by speed."""
-    if backup.store is not Ownership.NEW:
-        return {}
-    gbps = store_port_gbps_needed(backup)
-    return {f"{gbps}g" if gbps else speed_of_hosts: figure(PORTS, "ports")}
+def _with_ports_of_devices(blueprint: Blueprint, site: str, ports: Counter[str]) -> Counter[str]:
+    """Return the switch ports by speed, with those of the new devices other than storage.
+
+    Releases up to 1.7 counted only the backup store. A count that they signed stays while it holds.
+    """
+    former, present = ports.copy(), ports.copy()
+    for part, own, _ in new_devices_at(blueprint, site):
+        if own.quantity and own.network != STORAGE:
+            present[own.speed] += part.count * own.quantity
+            if part.kind is PartKind.BACKUP_STORE:
+                former[own.speed] += own.quantity
+    return former if former == Counter(blueprint.signed_switch_ports.get(site)) else present
 
 
 def _count_switches_needed(ports: int, sides: int, clusters: Sequence[Cluster]) -> int:

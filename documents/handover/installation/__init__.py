@@ -1,0 +1,1 @@
+"""The parts and copies of a blueprint as steps, rows of the parameter sheet and tests."""

@@ -1,0 +1,38 @@
+"""The work of a site as steps of the build plan and as acceptance tests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from documents.handover.installation.work import Work, work_at_site
+from documents.writing.context import Context
+from documents.writing.markdown import bullets, escape, visible_single_line
+from knowledge.text.sentences import comma_list
+
+
+def installation_steps(context: Context, site: str) -> Iterator[tuple[str, str, str]]:
+    """Yield the slot, title and text of each step, in Markdown."""
+    for work, names in work_at_site(context, site).items():
+        key = ".".join(filter(None, ("installation", work.key, "step", work.variant)))
+        title = escape(work.title)
+        text = context.text("installation.check" if work.is_running else key, what=title)
+        if lines := _setting_lines(context, work, names):
+            text = f"{text}\n\n{bullets(map(escape, lines))}"
+        yield str(work.due), title, text
+
+
+def installation_tests(context: Context, site: str) -> Iterator[tuple[str, str, str]]:
+    """Yield the title, procedure and expected result of each test. None interrupts a service."""
+    for work, names in work_at_site(context, site).items():
+        key = f"installation.{work.key}"
+        expected = (context.text(f"{key}.expected"), *_setting_lines(context, work, names))
+        yield visible_single_line(work.title), context.text(f"{key}.test"), "\n".join(expected)
+
+
+def _setting_lines(context: Context, work: Work, names: Sequence[str]) -> list[str]:
+    subjects = [("workloads", comma_list(names, context.language))] if names else []
+    unset = context.text("installation.see-sheet")
+    return [
+        f"{context.text(f'installation.setting.{key}')}: {visible_single_line(value) or unset}"
+        for key, value in (*subjects, *work.settings)
+    ]

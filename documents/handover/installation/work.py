@@ -1,0 +1,196 @@
+"""The work that installs a site's new parts and starts its backups and copies."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from documents.writing.context import Context
+from documents.writing.grouping import group_by_key
+from facts.kinds.copy_kinds import CopyTrait, Keeps
+from knowledge.estate.assessment.ordering.installation import INSTALLATIONS, Due, new_parts_at
+from knowledge.estate.blueprint.backup import DAY_S, IN_GUESTS
+from knowledge.estate.blueprint.client_access import FARM, needs_balancer
+from knowledge.estate.blueprint.model import CONTROLLER, Copy, Origin, Workload
+from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
+from knowledge.text.estate.order import infrastructure_part_label
+from knowledge.text.estate.protection import second_copy_option_label
+from knowledge.text.explanation import duration_text, option_label
+from knowledge.text.sentences import capitalise_first_letter
+
+Settings = tuple[tuple[str, str], ...]
+"""Pairs of a wording key and a value in plain text, which is empty if the engineer chooses it."""
+
+
+class Work(NamedTuple):
+    """One step with its settings and its test. The wording keys begin ``installation.KEY``.
+
+    ``title`` is plain text. What ``is_running`` is checked and not set up. A ``variant`` has its
+    own step, and shares the test.
+    """
+
+    key: str
+    title: str
+    settings: Settings = ()
+    due: Due | None = Due.WITH_COPIES
+    is_running: bool = False
+    variant: str = ""
+
+
+def work_at_site(context: Context, site: str) -> dict[Work, list[str]]:
+    """Return a site's work in order, each with the workloads that it is for, if it names any."""
+    parts = sorted(
+        new_parts_at(context.blueprint, site), key=lambda part: [*INSTALLATIONS].index(part.kind)
+    )
+    found = [(_part_work(context, part), name) for part in parts for name in _users(part) or [""]]
+    found += ((work, "") for work in _site_backup_work(context, site))
+    for workload in context.workloads:
+        if workload.site == site:
+            jobs = (*_copy_work(context, workload), *_guest_job_work(context, workload))
+            found += ((work, workload.name) for work in jobs)
+    return {
+        work: [*dict.fromkeys(filter(None, names))]
+        for work, names in group_by_key(found).items()
+        if work.due
+    }
+
+
+def part_title(context: Context, part: Part) -> str:
+    """Return what the hand-over calls a part, in plain text."""
+    label = infrastructure_part_label(part, context.language, context.blueprint.sites[part.site])
+    if part.place.site not in ("", part.site):
+        label = context.text("installation.for-site", what=label, site=part.site)
+    elif not part.place.site and part.kind not in (PartKind.BACKUP, PartKind.AZURE):
+        label = context.text("installation.off-site-part", what=label)
+    return capitalise_first_letter(label)
+
+
+def _users(part: Part) -> tuple[str, ...]:
+    is_named = part.kind in (PartKind.LOAD_BALANCER, PartKind.USB_SERVER, PartKind.GPU)
+    return part.workloads if is_named else ()
+
+
+def _part_work(context: Context, part: Part) -> Work:
+    key, settings = str(part.kind), Settings()
+    if part.kind is PartKind.LOAD_BALANCER:
+        settings = (("virtual-address", ""),)
+    if part.kind in (PartKind.USB_SERVER, PartKind.LOAD_BALANCER) and not part.place.site:
+        key = "spare"
+    variant = part.of if part.kind is PartKind.SMALL_SERVER else ""
+    due = INSTALLATIONS[part.kind].due
+    return Work(key, part_title(context, part), settings, due, variant=variant)
+
+
+def _job(context: Context, key: str, settings: Settings, *, is_running: bool = False) -> Work:
+    return Work(key, context.text(f"installation.{key}"), settings, is_running=is_running)
+
+
+def _interval(context: Context, seconds: int | None, key: str = "interval") -> Settings:
+    return ((key, duration_text(seconds, context.language) if seconds else ""),)
+
+
+def _retention(context: Context, seconds: int | None) -> Settings:
+    return (("retention", str(seconds // DAY_S) if seconds else ""),)
+
+
+def _site_backup_work(context: Context, site: str) -> Iterator[Work]:
+    backup, text = context.blueprint.sites[site].backup, context.text
+    if backup.store is Ownership.NEW or backup.interval_s:
+        method = text(f"installation.{IN_GUESTS if backup.method == IN_GUESTS else 'from-host'}")
+        settings = _interval(context, backup.interval_s) + _retention(context, backup.kept_s)
+        settings += (("method", method),)
+        if backup.is_isolated:
+            settings += (("protection", text("installation.immutable")),)
+        if backup.left_out and backup.store is Ownership.NEW:
+            names = context.join_distinct_with_commas(sorted(backup.left_out))
+            settings += (("left-out", names),)
+        yield _job(context, "vm-backup", settings, is_running=_is_backup_running(context, site))
+    yield from _backup_copy_work(context, site)
+
+
+def _is_backup_running(context: Context, site: str) -> bool:
+    is_new = context.blueprint.sites[site].backup.store is Ownership.NEW
+    return not is_new and all(own.existing for own in context.blueprint.clusters_at(site))
+
+
+def _backup_copy_work(context: Context, site: str) -> Iterator[Work]:
+    if (copy := context.blueprint.sites[site].backup.offsite) is None:
+        return
+    settings: Settings = (("target", copy.place.site),)
+    if copy.interval_s or not copy.age_s:
+        settings += _interval(context, copy.interval_s)
+    if copy.age_s:
+        settings += _interval(context, copy.age_s, "age")
+    if copy.send_mbps:
+        settings += (("bandwidth", f"{copy.send_mbps:,} Mbps"),)
+    if copy.restored and copy.restore_mb_s:
+        settings += (("restore-rate", f"{copy.restore_mb_s:,} MB/s"),)
+    if copy.restored and copy.lead_s:
+        settings += _interval(context, copy.lead_s, "lead")
+    if copy.state is Ownership.NEW:
+        kept = "all-backups" if copy.keeps_history else "latest-backup"
+        settings += (("kept", context.text(f"installation.{kept}")),)
+    yield _job(context, "backup-copy", settings, is_running=copy.state is Ownership.OWNED)
+
+
+def _guest_job_work(context: Context, workload: Workload) -> Iterator[Work]:
+    backup, name = context.blueprint.sites[workload.site].backup, workload.name
+    if link := workload.site_link:
+        settings = _interval(context, link.interval_s)
+        if workload.notifies_other_sites:
+            settings += (("notification", context.text("installation.enabled")),)
+        yield _job(context, "site-link", settings, is_running=link.origin is Origin.ASSUMED)
+    if shipping := workload.log_shipping:
+        settings = _interval(context, shipping.interval_s)
+        yield _job(context, "shipping", settings, is_running=shipping.origin is Origin.ASSUMED)
+    elif logs := backup.logs.get(name):
+        yield _job(context, "log-backup", _interval(context, logs.interval_s))
+    if name in backup.kept_longer_s:
+        yield _job(context, "kept-longer", _retention(context, backup.kept_longer_s[name]))
+    if name in backup.shared_in_guests:
+        yield _job(context, "shared-backup", _interval(context, backup.interval_s))
+
+
+def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
+    if (copy := workload.copy) and copy.certain:
+        if not (copy.is_stretched_cluster and _is_on_campus_cluster(context, workload)):
+            yield _second_copy_work(context, workload, copy)
+        if _is_reached_by_dns_switch(workload, copy):
+            yield _job(context, "dns", (("dns-name", ""), ("standby-address", ""), ("ttl", "")))
+    if (third := workload.extension) and third.site:
+        settings = (("target", third.site), *_interval(context, third.interval_s))
+        yield _job(context, "extended", settings)
+    if (offsite := workload.offsite) and not offsite.is_backup:
+        title = option_label("second_copy", offsite.kind, context.language)
+        interval = _interval(context, offsite.interval_s)
+        yield Work(Keeps.OFF_SITE, title, interval, INSTALLATIONS[Keeps.OFF_SITE].due)
+
+
+def _is_on_campus_cluster(context: Context, workload: Workload) -> bool:
+    return context.blueprint.clusters[workload.cluster].is_campus_cluster
+
+
+def _is_reached_by_dns_switch(workload: Workload, copy: Copy) -> bool:
+    is_served = needs_balancer(workload) or _needs_content(workload, copy)
+    return is_served and copy.is_on_another_cluster and not copy.automatic
+
+
+def _needs_content(workload: Workload, copy: Copy) -> bool:
+    """Return whether the standby is a server to which the product itself sends nothing."""
+    return copy.is_by_application and (workload.deployment == FARM or not workload.stateful)
+
+
+def _second_copy_work(context: Context, workload: Workload, copy: Copy) -> Work:
+    settings: Settings = (("target", context.blueprint.clusters[copy.target].site),)
+    if copy.is_by_application and workload.product == CONTROLLER:
+        return _job(context, "controller", settings)
+    if _needs_content(workload, copy):
+        return _job(context, "content", settings)
+    mode = "synchronous" if copy.synchronous else "asynchronous"
+    settings += (("mode", context.text(f"handover.manual.{mode}")),)
+    keeps = copy.kind_entry.keeps
+    if keeps is Keeps.MACHINES:
+        settings += _interval(context, copy.interval_s)
+    title = second_copy_option_label(context.blueprint, workload, copy.kind, context.language)
+    variant = "scripted" if copy.has_trait(CopyTrait.SCRIPTED) else ""
+    return Work(keeps, title, settings, INSTALLATIONS[keeps].due, variant=variant)

@@ -1,0 +1,47 @@
+"""What a reseller has to know about a device besides its size: its ports and its drives."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from facts.sections.prices import Kind
+from knowledge.estate.assessment.ordering.installation import SMALL_DEVICES, new_devices_at
+from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.blueprint.parts import PartKind
+from knowledge.guidance import guidance
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.cables import device_port_speed
+
+_PARTS = {
+    Kind.STORAGE_SYSTEM: PartKind.ARRAY,
+    Kind.BACKUP_STORE: PartKind.BACKUP_STORE,
+    Kind.BACKUP_CAPACITY: PartKind.BACKUP,
+    Kind.SMALL_SERVER: PartKind.SMALL_SERVER,
+    Kind.WITNESS_NAS: PartKind.WITNESS_NAS,
+    Kind.LOAD_BALANCER: PartKind.LOAD_BALANCER,
+}
+
+
+def device_ports_text(blueprint: Blueprint, item: Item, language: str) -> str:
+    """Return the ports of the device that an item buys; empty if their type is open."""
+    for part, ports, _ in new_devices_at(blueprint, item.site) if item.kind in _PARTS else ():
+        if part.kind is _PARTS[item.kind] and item.of in ("", part.device_type) and ports.speed:
+            key = "share.host-port" if ports.leads_to == "switch" else "share.hba-port"
+            key = "spec.one-port" if ports.quantity == 1 else key
+            speed = device_port_speed(ports, language)
+            return phrase(f"order.{key}", language, n=ports.quantity, of=speed)
+    return ""
+
+
+def drive_requirement_texts(
+    item: Item, clusters: Sequence[Cluster], language: str
+) -> Iterator[str]:
+    """Yield what the drives of an item must offer; ``clusters`` are those that it is for."""
+    is_for_pool = item.of == "s2d" or any(own.storage.kind == "s2d" for own in clusters)
+    if item.kind is Kind.SMALL_SERVER:
+        yield phrase("order.spec.mirrored-drives", language, **guidance()[SMALL_DEVICES].values)
+    elif item.kind is Kind.SERVER and is_for_pool:
+        yield phrase("order.spec.pass-through", language)
+    elif item.kind is Kind.CACHE_DRIVE or (is_for_pool and not item.is_on_hard_disks):
+        yield phrase("order.spec.power-loss", language)
