@@ -40,6 +40,10 @@ setting.expiry: {en: "Expiry date, and who renews", ja: "有効期限と更新�
 line.step: {en: "Have the link delivered as in the order list, and set up routing and firewalls at both ends.", ja: "調達品一覧の仕様で回線を開通し、両端のルーティングとファイアウォールを設定します。"}
 line.test: {en: "Measure throughput and round-trip time in both directions, outside business hours.", ja: "業務時間外に、双方向のスループットと往復遅延を測定"}
 line.expected: {en: "The link delivers what was ordered.", ja: "発注した仕様どおりの性能"}
+name.small-server.controller: {en: "Domain controller outside the cluster", ja: "クラスター外のドメイン コントローラー"}
+name.small-server.shares: {en: "Server for the witness", ja: "クォーラム監視用サーバー"}
+name.small-server: {en: "Server for a domain controller and the witness", ja: "ドメイン コントローラー兼クォーラム監視用サーバー"}
+name.witness-nas: {en: "NAS for the witness", ja: "クォーラム監視用 NAS"}
 small-server.step.controller: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Make it a domain controller with DNS and the global catalog. Enter it as a DNS server of the hosts.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。"}
 small-server.step.shares: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Join it to the domain, if there is one. It holds one witness share for each cluster.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。ドメインがある場合は参加させます。クォーラム監視用の共有は、クラスターごとにこのサーバーに作成します。"}
 small-server.step.controller-and-shares: {en: "Install Windows Server on the small server, apart from the rack and power of the hosts. Make it a domain controller with DNS and the global catalog. Enter it as a DNS server of the hosts. It also holds one witness share for each cluster.", ja: "小型サーバーを、ホストとは別のラックと電源に設置し、Windows Server をインストールします。DNS とグローバル カタログを兼ねるドメイン コントローラーに昇格します。ホストの DNS サーバーには、このドメイン コントローラーも指定します。クォーラム監視用の共有も、クラスターごとにこのサーバーに作成します。"}

@@ -248,6 +248,7 @@ spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置また�
 spec.mirrored-drives: {en: "{drives} mirrored drives (SSD, {drive_gb} GB)", ja: "{drive_gb} GB の SSD {drives} 台 (ミラー構成)"}
 spec.pass-through: {en: "drives attached directly or by a pass-through HBA", ja: "ドライブは直結またはパススルー HBA で接続"}
 spec.power-loss: {en: "SSDs with power-loss protection", ja: "SSD は電源喪失保護付き"}
+spec.array-ports: {en: "{n} host ports ({of})", ja: "ホスト接続用 {n} ポート ({of})"}
 spec.one-port: {en: "one {of} port", ja: "{of} 1 ポート"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
 spec.always.campus-link: {en: "redundant, as fast as the storage network", ja: "冗長構成、ストレージ用ネットワークと同じ速度"}

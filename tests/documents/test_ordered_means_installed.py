@@ -8,7 +8,6 @@ import pytest
 from documents.handover.acceptance_tests import acceptance_test_workbook
 from documents.handover.build.sequence import all_steps_in_working_order
 from documents.handover.build.values import values_of_all_clusters
-from documents.handover.installation.work import part_title
 from documents.handover.order.workbook import order_workbook
 from documents.handover.parameters.sheet import parameter_sheet_xlsx
 from documents.writing.context import Context
@@ -18,6 +17,7 @@ from knowledge.estate.assessment.ordering.hardware import hardware_items_for_sit
 from knowledge.estate.assessment.ordering.installation import INSTALLATIONS
 from knowledge.estate.blueprint.parts import Duty, Ownership, PartKind
 from knowledge.text.catalogue import phrase
+from knowledge.text.estate.cables import new_part_title
 from knowledge.text.estate.order_lines import worded_order_items
 from knowledge.text.explanation import duration_text
 from tests.support.finished_designs import finished
@@ -93,7 +93,7 @@ def test_ordered_means_installed(seed):
     tests = str(cells_of(acceptance_test_workbook(context.advice, context.language)))
     for part in context.blueprint.infrastructure:
         if part.state is Ownership.NEW and part.kind is not PartKind.WITNESS:
-            title = part_title(context, part)
+            title = new_part_title(context.blueprint, part, context.language)
             assert title in tests
             assert any(step.startswith(escape(title)) for step in plan)
             if INSTALLATIONS[part.kind].ports:

@@ -11,8 +11,12 @@ from knowledge.estate.assessment.ordering.installation import new_devices_at
 from knowledge.estate.blueprint.cable_plan import Cable
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.storage_parts import virtual_san_mirror_ports_per_host
-from knowledge.text.estate.cables import cable_row, device_port_ends, device_port_speed
-from knowledge.text.estate.order import infrastructure_part_label
+from knowledge.text.estate.cables import (
+    cable_row,
+    device_port_ends,
+    device_port_speed,
+    new_part_title,
+)
 from knowledge.text.sentences import capitalise_first_letter
 
 _COLUMNS = ("port", "speed", "use", "other-end", "vlan")
@@ -59,9 +63,8 @@ def _device_rows(context: Context, site: str) -> Iterator[tuple[str, ...]]:
     blueprint, language = context.blueprint, context.language
     for device in new_devices_at(blueprint, site):
         if device.ports.quantity:
-            label = infrastructure_part_label(device.part, language, blueprint.sites[site])
             yield (
-                escape(capitalise_first_letter(label)),
+                escape(new_part_title(blueprint, device.part, language)),
                 str(device.ports.quantity),
                 device_port_speed(device.ports, language) or "–",
                 context.join_distinct_with_commas(device_port_ends(device, language)),

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from documents.handover.installation.work import part_title, work_at_site
+from documents.handover.installation.work import work_at_site
 from documents.handover.workbooks.spreadsheet import INPUT, MISSING, Book, Cell, cell_for_user_text
 from documents.writing.context import Context
 from knowledge.estate.assessment.ordering.installation import STORAGE, Device, new_devices_at
-from knowledge.text.estate.cables import device_port_ends, device_port_speed
+from knowledge.text.estate.cables import device_port_ends, device_port_speed, new_part_title
 from knowledge.text.sentences import comma_list
 
 _AS_BUILT = {"built": 22, "checked-by": 12, "date": 11}
@@ -41,7 +41,10 @@ def add_installation_sheets(book: Book, context: Context) -> None:
 def _device_rows(context: Context) -> Iterator[_Row]:
     for site in context.sites:
         for device in new_devices_at(context.blueprint, site):
-            title, count = part_title(context, device.part), device.part.count
+            title, count = (
+                new_part_title(context.blueprint, device.part, context.language),
+                device.part.count,
+            )
             for number in range(1, count + 1):
                 name = f"{title} {number}" if count > 1 else title
                 yield from ((site, name, *row, "") for row in _inputs_of_device(context, device))

@@ -13,10 +13,9 @@ from knowledge.estate.blueprint.backup import DAY_S, IN_GUESTS
 from knowledge.estate.blueprint.client_access import FARM, needs_balancer
 from knowledge.estate.blueprint.model import CONTROLLER, Copy, Origin, Workload
 from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
-from knowledge.text.estate.order import infrastructure_part_label
+from knowledge.text.estate.cables import new_part_title
 from knowledge.text.estate.protection import second_copy_option_label
 from knowledge.text.explanation import duration_text, option_label
-from knowledge.text.sentences import capitalise_first_letter
 
 Settings = tuple[tuple[str, str], ...]
 """Pairs of a wording key and a value in plain text, which is empty if the engineer chooses it."""
@@ -55,16 +54,6 @@ def work_at_site(context: Context, site: str) -> dict[Work, list[str]]:
     }
 
 
-def part_title(context: Context, part: Part) -> str:
-    """Return what the hand-over calls a part, in plain text."""
-    label = infrastructure_part_label(part, context.language, context.blueprint.sites[part.site])
-    if part.place.site not in ("", part.site):
-        label = context.text("installation.for-site", what=label, site=part.site)
-    elif not part.place.site and part.kind not in (PartKind.BACKUP, PartKind.AZURE):
-        label = context.text("installation.off-site-part", what=label)
-    return capitalise_first_letter(label)
-
-
 def _users(part: Part) -> tuple[str, ...]:
     is_named = part.kind in (PartKind.LOAD_BALANCER, PartKind.USB_SERVER, PartKind.GPU)
     return part.workloads if is_named else ()
@@ -78,7 +67,13 @@ def _part_work(context: Context, part: Part) -> Work:
         key = "spare"
     variant = part.of if part.kind is PartKind.SMALL_SERVER else ""
     due = INSTALLATIONS[part.kind].due
-    return Work(key, part_title(context, part), settings, due, variant=variant)
+    return Work(
+        key,
+        new_part_title(context.blueprint, part, context.language),
+        settings,
+        due,
+        variant=variant,
+    )
 
 
 def _job(context: Context, key: str, settings: Settings, *, is_running: bool = False) -> Work:

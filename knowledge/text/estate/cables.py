@@ -6,9 +6,11 @@ from dataclasses import dataclass
 
 from knowledge.estate.assessment.ordering.installation import Device, Ports
 from knowledge.estate.blueprint.cable_plan import Cable
-from knowledge.estate.blueprint.model import Site
-from knowledge.text.catalogue import phrase
-from knowledge.text.sentences import comma_list
+from knowledge.estate.blueprint.model import Blueprint, Site
+from knowledge.estate.blueprint.parts import THIRD_PLACE, Part, PartKind
+from knowledge.text.catalogue import first_existing_phrase, phrase
+from knowledge.text.estate.order import infrastructure_part_label
+from knowledge.text.sentences import capitalise_first_letter, comma_list
 
 COLUMNS = ("host", "port", "speed", "use", "other-end", "switch-port", "vlan")
 
@@ -62,3 +64,16 @@ def device_port_ends(device: Device, language: str) -> list[str]:
 def device_port_speed(ports: Ports, language: str) -> str:
     """Return the speed or type of a device's ports; empty if it is open."""
     return phrase(f"order.type.{ports.speed}", language) if ports.speed else ""
+
+
+def new_part_title(blueprint: Blueprint, part: Part, language: str) -> str:
+    """Return what the cable plan and the hand-over call a new part."""
+    keys = (f"installation.name.{part.kind}.{part.of}", f"installation.name.{part.kind}")
+    label = first_existing_phrase(keys, language)
+    if not label or part.place.building:
+        label = infrastructure_part_label(part, language, blueprint.sites[part.site])
+    if part.place.site not in ("", part.site):
+        label = phrase("installation.for-site", language, what=label, site=part.site)
+    elif part.place == THIRD_PLACE and part.kind is not PartKind.BACKUP:
+        label = phrase("installation.off-site-part", language, what=label)
+    return capitalise_first_letter(label)

@@ -27,7 +27,7 @@ def device_ports_text(blueprint: Blueprint, item: Item, language: str) -> str:
     """Return the ports of the device that an item buys; empty if their type is open."""
     for part, ports, _ in new_devices_at(blueprint, item.site) if item.kind in _PARTS else ():
         if part.kind is _PARTS[item.kind] and item.of in ("", part.device_type) and ports.speed:
-            key = "share.host-port" if ports.leads_to == "switch" else "share.hba-port"
+            key = "spec.array-ports" if part.kind is PartKind.ARRAY else "share.host-port"
             key = "spec.one-port" if ports.quantity == 1 else key
             speed = device_port_speed(ports, language)
             return phrase(f"order.{key}", language, n=ports.quantity, of=speed)
