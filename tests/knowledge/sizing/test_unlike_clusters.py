@@ -62,6 +62,7 @@ def test_the_order_counts_the_ports_of_each(result):
         ("host-port", "25g-rdma"): 5 * 2,
         ("host-port", "10g"): 5 * 4 + 2 * 6,
         ("switch-port", "25g"): 5 * 2,
+        ("switch-port", "1g"): 1,  # the NAS for the witness
         ("switch-port", "10g"): 5 * 4 + 2 * 4 + 4,  # and those of the guests' iSCSI target
     }
 
