@@ -50,9 +50,15 @@ def signed_quantity(design: Design, kind: Kind, site: str, of: str = "") -> int:
     return int(count) if count.isdecimal() else 0
 
 
-def signed_switch_ports(design: Design, site: str) -> dict[str, int]:
-    """Return the signed Ethernet ports of a site by speed, if 1.7 or older began the order."""
-    return {speed: signed_quantity(design, Kind.SWITCH_PORT, site, speed) for speed in _PORT_SPEEDS}
+def signed_switch_ports(design: Design) -> dict[str, dict[str, int]]:
+    """Return the signed Ethernet ports by site and speed, if 1.7 or older began the order."""
+    return {
+        site.name: {
+            speed: signed_quantity(design, Kind.SWITCH_PORT, site.name, speed)
+            for speed in _PORT_SPEEDS
+        }
+        for site in design.sites
+    }
 
 
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:

@@ -190,7 +190,7 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
         signed_link_mbps={site: signed_quantity(design, Kind.LINE, site) for site in order},
-        signed_switch_ports={site: signed_switch_ports(design, site) for site in order},
+        signed_switch_ports=signed_switch_ports(design),
         planned=planned_changes(design, order),
         guests_out_of_support=_workloads_with_guests_out_of_support(advice),
     )
