@@ -111,7 +111,10 @@ class _AcceptanceTestWorkbook:
                     self._standard_test_row(site, name, names)
                     for name in ("test-failover", "planned-failover")
                 )
-            yield from (_TestRow(site, *texts) for texts in installation_tests(self.context, site))
+            yield from (
+                _TestRow(site, *texts, window=Window.ANY_TIME)
+                for texts in installation_tests(self.context, site)
+            )
             yield self._standard_test_row(site, "restore")
             yield from self._backup_store_and_log_tests(site)
             yield self._standard_test_row(site, "power-cycle")

@@ -84,7 +84,7 @@ load-balancer.step: {en: "Install the load balancer as in the parameter sheet; a
 load-balancer.test: {en: "Read the health probes, and open each running service by its virtual address.", ja: "ヘルス チェックの状態を確認し、稼働中の各サービスに仮想 IP アドレスで接続"}
 load-balancer.expected: {en: "Every running server is healthy and answers.", ja: "稼働中の全サーバーが正常に応答"}
 usb-server.step: {en: "Connect the USB device server as in the parameter sheet, and install its client software in the VMs.", ja: "パラメーターシートに従って USB デバイス サーバーを接続し、仮想マシンにクライアント ソフトウェアをインストールします。"}
-usb-server.test: {en: "Attach a USB device through this server to a VM.", ja: "このサーバー経由で、USB デバイスを仮想マシンに接続"}
+usb-server.test: {en: "Attach a spare USB device through this server to a test VM.", ja: "このサーバー経由で、予備の USB デバイスを試験用の仮想マシンに接続"}
 usb-server.expected: {en: "The VM can use the device.", ja: "仮想マシンからデバイスを使用可能"}
 spare.step: {en: "Configure it for the recovered VMs, and keep it ready outside the site.", ja: "復旧後の仮想マシン用に設定し、サイト外で使用できる状態にしておきます。"}
 spare.test: {en: "Use it in a test recovery on an isolated network.", ja: "隔離したネットワークでの復旧試験で使用"}
