@@ -16,14 +16,22 @@ from knowledge.text.search.customer_decisions import ChoiceText, DecisionText
 _MIN_RANGE = 3
 
 
-def choice_markdown(context: Context, text: ChoiceText, *, marks_design: bool = False) -> str:
-    """Return a choice with its effect. A recommended one is bold, unless it is a long cure."""
-    label = escape(text.label)
-    if text.choice.is_recommended and not text.choice.remedies:
-        label = f"**{label}**"
-    if marks_design and text.choice.is_current:
-        label = context.text("deciding.in-design", choice=label)
-    return context.join_sentences([label, _cited_reason(context, text), escape(text.effect)])
+def option_column_headings(context: Context) -> list[str]:
+    """Return the headings over the cells of ``option_cells``."""
+    return [*context.column_headings("option", "consequence", "order", area="deciding")]
+
+
+def option_cells(context: Context, decision: DecisionText, text: ChoiceText) -> list[str]:
+    """Return an option, its consequence with our reason, and its change to the order."""
+    label, reason = escape(text.label), ""
+    if decision.is_advised(text):
+        label = f"**{context.text('deciding.recommended', choice=label)}**"
+        reason = _cited_reason(context, text)
+    order = (
+        f"*{context.text('deciding.in-design')}*" if text.choice.is_current else escape(text.order)
+    )
+    consequence = context.join_sentences([reason, escape(text.consequence)])
+    return [label, consequence or "–", order or "–"]
 
 
 def _cited_reason(context: Context, text: ChoiceText) -> str:
@@ -34,7 +42,7 @@ def decided_choice_and_advice(context: Context, text: DecisionText) -> list[str]
     """Return what was decided and our advice; where they differ, with the risk and our reason."""
     decided, advice = [escape(text.current.label)], [escape(text.advice)]
     if not text.agreement.is_in_order:
-        decided.append(escape(text.current.effect))
+        decided.append(escape(text.current.consequence))
         advice.append(_cited_reason(context, text.choices[0]))
     return [context.join_sentences(decided), context.join_sentences(advice) or "–"]
 

@@ -11,11 +11,12 @@ from documents.chapters.appendices.sources import list_newly_cited_sources
 from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import (
     architects_reason_for_method_text,
-    choice_markdown,
+    option_cells,
+    option_column_headings,
 )
 from documents.chapters.options import sort_merits_by_decision_order, why_option_was_chosen
 from documents.writing.context import Citations, Context
-from documents.writing.markdown import bullets, escape, heading, join_blocks, prose
+from documents.writing.markdown import bullets, escape, heading, join_blocks, prose, table
 from facts.sections.own_words import ACCEPTED, DECLINED
 from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.briefing.answers.replies import method_choices_with_architect_reason
@@ -102,7 +103,10 @@ def _customer_decision_markdown(context: Context, text: DecisionText) -> str:
             f"---\nstatus: {_STATUSES[text.answer]}\ndate: {context.advice.as_of}\n---",
             heading(1, escape(text.question)),
             heading(2, context.text("handover.record.options")),
-            bullets(choice_markdown(context, choice, marks_design=True) for choice in text.choices),
+            table(
+                option_column_headings(context),
+                [option_cells(context, text, own) for own in text.choices],
+            ),
             heading(2, context.text("handover.record.outcome")),
             context.join_sentences(
                 [f"**{outcome}**", escape(text.advice if is_made else text.caveat)]

@@ -161,14 +161,14 @@ def _customer_decisions_data(advice: Advice, language: str) -> list[Data]:
             "reopened": text.numbered.is_reopened,
             "choices": [
                 {
-                    "id": choice.id,
-                    "label": label,
-                    "effect": effect,
-                    "current": choice.is_current,
-                    "recommended": choice.is_recommended,
-                    "asks": choice.asks[0].question if choice.asks else None,
+                    "id": own.choice.id,
+                    "label": own.label,
+                    "effect": own.effect,
+                    "current": own.choice.is_current,
+                    "recommended": own.choice.is_recommended,
+                    "asks": own.choice.asks[0].question if own.choice.asks else None,
                 }
-                for choice, label, effect, _ in text.choices
+                for own in text.choices
             ],
         }
         for text in customer_decision_texts(advice, language)

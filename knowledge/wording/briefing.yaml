@@ -3,16 +3,16 @@ title: {en: What happens in a failure, ja: 障害時の動作}
 column.system: {en: System, ja: システム}
 column.failure: {en: Failure, ja: 障害}
 column.systems: {en: Systems, ja: 対象システム}
-column.way: {en: What happens, ja: 動作}
-column.outage: {en: Back within (limit), ja: 復旧時間 (要件)}
-column.loss: {en: Data lost (limit), ja: データ損失 (要件)}
-note: {en: "Times are worst-case estimates. Where no limit is shown, none was stated.", ja: 時間は最悪の場合の見込み。括弧のない欄は、時間の要件の指定なし。}
-note.strictest: {en: "A row shows the strictest limit of its systems.", ja: 複数のシステムをまとめた行には、最も厳しい要件を記載。}
+column.way: {en: "Recovery", ja: "復旧方法"}
+column.outage: {en: "Downtime (RTO)", ja: "停止時間 (RTO)"}
+column.loss: {en: "Data loss (RPO)", ja: "データ損失 (RPO)"}
+note: {en: "Figures are worst-case estimates, with the target in parentheses: the recovery time objective (RTO) or recovery point objective (RPO).", ja: "値は最悪の場合の見込み。括弧内は目標復旧時間 (RTO) または目標復旧時点 (RPO)。"}
+note.strictest: {en: "A row shows the strictest target of its systems.", ja: "複数のシステムをまとめた行には、最も厳しい要件を記載。"}
 rest: {en: "The other {vms}", ja: "その他の{vms}"}
-site-lost: {en: "If {site} is lost", ja: "{site}の被災時"}
-note.stateless: {en: "VMs that keep no data lose the changes to settings and content since their last copy.", ja: データを保持しない仮想マシンも、最後の複製以降に変更した設定とコンテンツは損失の対象。}
-note.clean-up: {en: "For destroyed data, finding the damage and cleaning up after an attack are not included.", ja: データ破損時の値は、発見までの時間と攻撃後の調査・駆除を除いたもの。}
-note.preset: {en: "† marks an assumed limit that nobody has confirmed.", ja: † は未確認の想定値。}
+site-lost: {en: "Loss of {site}", ja: "{site}の被災"}
+note.stateless: {en: "Stateless VMs lose the changes to settings and content since their last replication or backup.", ja: "ステートレスな仮想マシンも、最後のレプリケーションまたはバックアップ以降に変更した設定とコンテンツは損失の対象。"}
+note.clean-up: {en: "For data corruption, finding the damage and cleaning up after an attack are not included.", ja: "データ破損時の値は、発見までの時間と攻撃後の調査・駆除を除いたもの。"}
+note.preset: {en: "† marks an assumed target that nobody has confirmed.", ja: "† は未確認の想定値。"}
 limit: {en: "({time})", ja: "({time})"}
 limit.preset: {en: "({time}†)", ja: "({time}†)"}
 way-within: {en: "{way}, within {time}", ja: "{way}、{time}以内"}
@@ -23,7 +23,7 @@ outage.unbounded: {en: may stay down, ja: 停止のおそれ}
 loss.unbounded: {en: no upper bound, ja: 上限なし}
 offsite-restore: {en: "restore from the off-site backup", ja: "遠隔地バックアップから復元"}
 loss.all: {en: all, ja: すべて}
-loss.stateless: {en: keeps no data, ja: 保持データなし}
+loss.stateless: {en: "stateless", ja: "ステートレス"}
 
 standing.not-met: {en: not met, ja: 未達}
 standing.at-risk: {en: at risk, ja: リスクあり}
@@ -40,10 +40,10 @@ incident.maintenance: {en: If a host is in maintenance, ja: ホストの計画�
 incident.guest-failure: {en: If its operating system hangs, ja: ゲスト OS の応答停止時}
 incident.service-failure: {en: If its service stops, ja: サービスの停止時}
 incident.isolation: {en: If its site is cut off, ja: 回線障害によるサイトの孤立時}
-incident.corruption: {en: If its data is destroyed, ja: データ破損時}
+incident.corruption: {en: "If its data is corrupted", ja: "データ破損時"}
 incident.host-in-maintenance: {en: If a host fails while another is in maintenance, ja: 保守中の別ホストの障害時}
 incident.place-and-host: {en: "If one building is lost, then a host in the other", ja: 一方の建物の被災に続くホスト障害時}
-incident.line: {en: If the line between the buildings fails, ja: 建物間の回線断時}
+incident.line: {en: "If the link between the buildings fails", ja: "建物間の回線断時"}
 incident.witness: {en: If the quorum witness fails, ja: クォーラム監視の障害時}
 incident.switch: {en: If a switch fails, ja: スイッチ 1 台の障害時}
 incident.disk: {en: If a disk fails, ja: ディスク 1 台の故障時}
@@ -51,13 +51,13 @@ incident.storage: {en: If one storage system fails, ja: ストレージ装置 1 
 incident.domain-controller: {en: If a domain controller is lost, ja: ドメイン コントローラー 1 台の喪失時}
 
 way.unaffected: {en: keeps running, ja: 稼働を継続}
-way.takeover: {en: automatic takeover, ja: 自動で引き継ぎ}
+way.takeover: {en: "automatic failover", ja: "自動フェールオーバー"}
 way.restart: {en: automatic restart, ja: 自動で再起動}
 way.waits: {en: "back after {name}", ja: "{name}の復旧後に再開"}
-way.switchover: {en: manual switchover, ja: 手動で切り替え}
+way.switchover: {en: "manual failover", ja: "手動フェールオーバー"}
 way.manual-restart: {en: manual restart, ja: 手動で再起動}
-way.replica-start: {en: manual replica start, ja: 複製を手動で起動}
-way.azure-failover: {en: manual start in Azure, ja: Azure で手動起動}
+way.replica-start: {en: "manual failover to replica", ja: "レプリカへ手動フェールオーバー"}
+way.azure-failover: {en: "manual failover to Azure", ja: "Azure へ手動フェールオーバー"}
 way.restore: {en: restore from backup, ja: バックアップから復元}
 way.open: {en: not yet known, ja: 未確定}
 way.planned-stop: {en: planned outage, ja: 計画停止}
@@ -66,3 +66,13 @@ way.unreachable: {en: not reachable, ja: 接続不可}
 way.no-room: {en: no room for all VMs, ja: 全 VM 分の空きなし}
 way.lacks-provider: {en: "unusable without {name}", ja: "{name}が使えず利用不可"}
 way.down: {en: stays down, ja: 停止したまま}
+no-target: {en: "no target", ja: "目標なし"}
+failure.host: {en: "Host failure", ja: "ホスト障害"}
+failure.building: {en: "Loss of one building", ja: "一方の建物の被災"}
+failure.site: {en: "Loss of the site", ja: "サイト全体の被災"}
+failure.other-site: {en: "Loss of another site", ja: "他サイトの被災"}
+failure.maintenance: {en: "Host maintenance", ja: "ホストの計画保守"}
+failure.guest-failure: {en: "Guest OS hang", ja: "ゲスト OS の応答停止"}
+failure.service-failure: {en: "Service failure", ja: "サービスの停止"}
+failure.isolation: {en: "WAN link failure", ja: "回線障害によるサイトの孤立"}
+failure.corruption: {en: "Data corruption", ja: "データ破損"}

@@ -49,10 +49,6 @@ buy.fewer: {en: "If the VMs need at most {gb} GB in all, {hosts} hosts may do.",
 buy.fewer.at: {en: "At {sites}, {hosts} hosts may do if the VMs of the site need at most {gb} GB in all.", ja: "{sites}は、サイトのメモリの合計が {gb} GB 以下であれば、ホスト {hosts} 台で構成できる見込みである。"}
 
 decisions: {en: Decisions before ordering, ja: 発注前に判断を要する事項}
-column.number: {en: No., ja: No.}
-column.question: {en: Subject, ja: 検討事項}
-column.advice: {en: We recommend, ja: 推奨案}
-column.alternative: {en: Alternative, ja: 代替案}
 column.our-advice: {en: Our advice, ja: 本書の見解}
 column.decided: {en: Decided, ja: 決定内容}
 risks: {en: Main risks, ja: 主なリスク}

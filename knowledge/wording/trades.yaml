@@ -1,16 +1,16 @@
 # The subject of each customer decision by its topic, and the name of each choice, as plain text.
 # `.note` is the consequence of a choice in words, wherever its effect is not assessed. A `.drawback` is always told.
-refused: {en: What cannot be built as stated, ja: 指定どおりに構成できない箇所の見直し}
-refused.accept: {en: "Leave it as stated.", ja: "指定を変更しない。"}
-refused.accept.note: {en: "The design stays unmet.", ja: "判定は未達のままである。"}
-missed: {en: Missed requirements, ja: 要件の未達への対応}
+refused: {en: "Unsupported configuration", ja: "構成できない指定の見直し"}
+refused.accept: {en: "Leave it as specified.", ja: "指定を変更しない。"}
+refused.accept.note: {en: "The requirements are not met.", ja: "判定は未達のままである。"}
+missed: {en: "Unmet requirements", ja: "要件の未達への対応"}
 missed.accept: {en: "Accept this and leave the design as it is.", ja: "設計は変更せず、受容する。"}
-unanswered.answer: {en: "Find out and state the answer.", ja: "確認して回答する。"}
+unanswered.answer: {en: "Find out and enter the answer.", ja: "確認して回答する。"}
 unanswered.accept: {en: "Leave it unanswered.", ja: "未回答のままとする。"}
 unanswered.accept.note: {en: "The design is then not final.", ja: "この場合、設計は確定しない。"}
 accept: {en: "Accept the risk.", ja: "リスクを受容する。"}
 changed: {en: "Change the design so that the requirements are met.", ja: "要件を満たすように設計を変更する。"}
-assume: {en: "Keep it as a condition of the verdict.", ja: "判定の前提条件として残す。"}
+assume: {en: "Keep it as a condition of the result.", ja: "判定の前提条件として残す。"}
 unchecked: {en: "Leave it unchecked.", ja: "未確認のままとする。"}
 keep-denied: {en: "Keep the design, although the condition does not hold.", ja: "前提条件は成立しないが、設計は変更しない。"}
 confirm: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
@@ -20,36 +20,36 @@ back-up: {en: "Back up the VMs from the hosts.", ja: "ホスト側から仮想�
 nothing-is-backed-up: {en: Backup, ja: バックアップの要否}
 nothing-is-backed-up.back-up.note: {en: "It needs a backup product and a repository.", ja: "バックアップ製品と保存先が必要である。"}
 nothing-is-backed-up.no-backup: {en: "No backup.", ja: "バックアップを取得しない。"}
-nothing-is-backed-up.no-backup.note: {en: "Destroyed data is lost for good.", ja: "破損したデータは復元できない。"}
+nothing-is-backed-up.no-backup.note: {en: "Corrupted or deleted data is lost for good.", ja: "破損したデータは復元できない。"}
 checkpoints-are-no-backup: {en: Backup, ja: バックアップの方法}
 checkpoints-are-no-backup.back-up.note: {en: "It needs a backup product and a repository.", ja: "バックアップ製品と保存先が必要である。"}
 checkpoints-are-no-backup.checkpoints: {en: "Checkpoints only.", ja: "チェックポイントだけとする。"}
 checkpoints-are-no-backup.checkpoints.note: {en: "They are lost together with the disks.", ja: "ディスクを失うと、チェックポイントも失われる。"}
-limit-under-restart: {en: Tolerated outage, ja: RTO の見直し}
-limit-under-restart.keep-limit: {en: "Keep the limit.", ja: "目標値を維持する。"}
+limit-under-restart: {en: "RTO", ja: "RTO の見直し"}
+limit-under-restart.keep-limit: {en: "Keep the RTO.", ja: "目標値を維持する。"}
 limit-under-restart.keep-limit.note: {en: "A restart can just exceed it, so the design adds redundancy inside the guests.", ja: "再起動では目標値を超えるおそれがあるため、ゲスト OS 側で冗長化する。"}
 limit-under-restart.allow-restart: {en: "Allow 10 minutes.", ja: "10 分まで許容する。"}
 limit-under-restart.allow-restart.note: {en: "A restart then suffices, without redundancy inside the guests.", ja: "再起動で目標値を満たすため、ゲスト OS 側の冗長化は不要になる。"}
-site-loss: {en: Loss of the site, ja: サイトの被災への備え}
+site-loss: {en: "Off-site backup", ja: "遠隔地バックアップ"}
 site-loss.keep-local: {en: "No off-site backup.", ja: "遠隔地バックアップは保管しない。"}
-site-loss.keep-local.note: {en: "Unless one is arranged separately, all data of {whom} would be lost for good with the site.", ja: "別途用意しない限り、サイトが被災すると{whom}の全データを失い、復元できない。"}
+site-loss.keep-local.note: {en: "All data of {whom} would be lost for good with the site.", ja: "サイトが被災すると{whom}の全データを失い、復元できない。"}
 site-loss.keep-local.note.unnamed: {en: "All backups would be lost with the site. A replica does not replace them, because it repeats data corruption.", ja: "サイトが被災すると、すべてのバックアップを失う。レプリカにはデータ破損も複製されるため、バックアップの代わりにはならない。"}
 site-loss.use-existing: {en: "Use an existing off-site backup.", ja: "既設の遠隔地バックアップを使用する。"}
 site-loss.use-existing.note: {en: "It has to hold a full backup of every VM.", ja: "すべての仮想マシンのフル バックアップを保管できる容量が必要である。"}
-site-loss.copy-backup: {en: "Keep a copy of the backups away from the site.", ja: "バックアップの複製をサイト外に保管する。"}
-site-loss.copy-backup.note: {en: "The data of {whom} can then be restored after a disaster.", ja: "被災後も、{whom}のデータを復元できる。"}
+site-loss.copy-backup: {en: "Keep a copy off site.", ja: "遠隔地にコピーを保管する。"}
+site-loss.copy-backup.note: {en: "With the copy, the data of {whom} can be restored.", ja: "コピーがあれば、被災後も{whom}のデータを復元できる。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}
 single-disk: {en: One disk, ja: ディスクの故障に伴う停止}
 single-witness: {en: The quorum witness, ja: クォーラム監視の障害に伴う停止}
-single-line: {en: One line between the buildings, ja: 建物間の回線断に伴う停止}
+single-line: {en: "One link between the buildings", ja: "建物間の回線断に伴う停止"}
 single-switch: {en: Network paths, ja: ネットワーク経路の冗長化}
 single-switch.one-path: {en: "A single path.", ja: "経路は 1 つとする。"}
 single-switch.one-path.note: {en: "One failed switch can stop {whom}.", ja: "スイッチ 1 台の障害で、{whom}が停止するおそれがある。"}
 single-switch.two-paths: {en: "Two paths over two switches.", ja: "2 台のスイッチで経路を二重化する。"}
 single-switch.two-paths.note: {en: "The VMs stay connected when one switch fails.", ja: "スイッチ 1 台が故障しても、通信を継続できる。"}
-single-isolation: {en: Failure of the line, ja: 回線断への備え}
-single-isolation.use-the-line: {en: "Sign in over the line.", ja: "認証は回線経由とする。"}
+single-isolation: {en: "Failure of the WAN link", ja: "回線断への備え"}
+single-isolation.use-the-line: {en: "Sign in over the WAN link.", ja: "認証は回線経由とする。"}
 single-isolation.use-the-line.note: {en: "Its failure can stop {whom}.", ja: "回線断の間は、{whom}が停止するおそれがある。"}
 single-isolation.local-controller: {en: "A domain controller at the site.", ja: "サイト内にドメイン コントローラーを置く。"}
 single-isolation.local-controller.note: {en: "With one more VM, people can sign in while the WAN link is down.", ja: "仮想マシンを 1 台追加することで、回線断の間も認証できる。"}
@@ -72,9 +72,9 @@ exchange-without-dag.no-dag: {en: "No database availability group.", ja: "デー
 exchange-without-dag.no-dag.note: {en: "Mail stops during updates and restarts.", ja: "更新や再起動の間、メールが停止する。"}
 exchange-without-dag.dag: {en: "A database availability group (DAG).", ja: "データベース可用性グループ (DAG) を構成する。"}
 exchange-without-dag.dag.note: {en: "With a second Exchange server and its licence, mail continues during updates.", ja: "2 台目の Exchange サーバーとライセンスが必要になるが、更新中もメールを使用できる。"}
-combined-clustering: {en: A cluster on a cluster, ja: クラスターの二層化}
-combined-clustering.two-layers: {en: "Keep two layers of clusters.", ja: "ゲスト クラスターとホスト クラスターを併用する。"}
-combined-clustering.two-layers.note: {en: "Failover is faster, and operation is more complex.", ja: "切り替えが速くなる一方、運用は複雑になる。"}
+combined-clustering: {en: "Guest cluster", ja: "ゲスト クラスターの要否"}
+combined-clustering.two-layers: {en: "Keep the guest cluster.", ja: "ゲスト クラスターとホスト クラスターを併用する。"}
+combined-clustering.two-layers.note: {en: "Failover is faster, but two layers of clusters are more complex to operate.", ja: "フェールオーバーが速くなる一方、クラスターが二層になり運用は複雑になる。"}
 combined-clustering.hosts-only: {en: "The host cluster alone.", ja: "ホスト クラスターだけとする。"}
 combined-clustering.hosts-only.note: {en: "After a host failure the VM restarts, which takes some minutes.", ja: "ホストの障害時は仮想マシンが再起動し、数分間停止する。"}
 processors-of-two-makers: {en: Processors of the hosts, ja: ホストのプロセッサ}
@@ -86,12 +86,12 @@ recovery-site-of-one-host: {en: Hosts at the recovery site, ja: 復旧先のホ�
 recovery-site-of-one-host.one-host: {en: "One host.", ja: "1 台とする。"}
 recovery-site-of-one-host.one-host.note: {en: "A host failure after a disaster stops its VMs.", ja: "被災後にこのホストが故障すると、仮想マシンは停止する。"}
 recovery-site-of-one-host.two-hosts: {en: "A cluster of two.", ja: "2 台のクラスターとする。"}
-recovery-site-of-one-host.two-hosts.note: {en: "It needs a second host and shared storage, so that VMs can restart after a host failure there.", ja: "2 台目のホストと共有ストレージが必要になるが、ホストの障害時に仮想マシンを再起動できる。"}
+recovery-site-of-one-host.two-hosts.note: {en: "The VMs can restart after a host failure there.", ja: "被災後に 1 台が故障しても、仮想マシンを再起動できる。"}
 small-pool: {en: Spare hosts, ja: 予備のホストの台数}
 small-pool.one-spare: {en: "Three hosts.", ja: "ホストは 3 台とする。"}
 small-pool.one-spare.note: {en: "A host failure during maintenance stops the cluster.", ja: "保守中にもう 1 台が故障すると、クラスターは停止する。"}
 small-pool.two-spares: {en: "At least four hosts, two of them spare (N+2).", ja: "ホストを 4 台以上とし、2 台分を予備とする (N+2)。"}
-small-pool.two-spares.note: {en: "With at least one more host, the cluster survives a failure during maintenance.", ja: "ホストの追加が必要になるが、保守中にもう 1 台が故障しても稼働を継続できる。"}
+small-pool.two-spares.note: {en: "The cluster survives a host failure during maintenance.", ja: "保守中にもう 1 台が故障しても、稼働を継続できる。"}
 small-pool.two-hosts: {en: "Two hosts and a witness.", ja: "ホスト 2 台とクォーラム監視で構成する。"}
 small-pool.two-hosts.drawback: {en: "While one host is down, all VMs and their data depend on the other.", ja: "1 台の停止中は、すべての仮想マシンとデータが残る 1 台に依存する。"}
 basic-group: {en: Edition of SQL Server, ja: SQL Server のエディション}
@@ -99,9 +99,9 @@ basic-group.standard: {en: "Standard.", ja: "Standard とする。"}
 basic-group.standard.note: {en: "It allows one database per availability group, so each database fails over by itself.", ja: "可用性グループには 1 つのデータベースしか入らないため、データベースごとに切り替わる。"}
 basic-group.enterprise: {en: "Enterprise, so that several databases can fail over together.", ja: "複数のデータベースをまとめて切り替えられるよう、Enterprise とする。"}
 basic-group.enterprise.note: {en: "Its licences cost considerably more.", ja: "ライセンス費用は大幅に増える。"}
-replication-in-the-clear: {en: Encryption of the replication, ja: 複製の通信の暗号化}
+replication-in-the-clear: {en: "Encryption of the replication", ja: "レプリケーションの暗号化"}
 replication-in-the-clear.unencrypted: {en: "Leave it unencrypted.", ja: "暗号化しない。"}
-replication-in-the-clear.unencrypted.note: {en: "Whoever can read the line can read the disks' changes.", ja: "回線を傍受されると、ディスクの更新内容を読み取られる。"}
+replication-in-the-clear.unencrypted.note: {en: "Anyone who can tap the WAN link can read the replicated data.", ja: "回線を傍受されると、ディスクの更新内容を読み取られる。"}
 replication-in-the-clear.encrypt: {en: "Encrypt it with certificates.", ja: "証明書で暗号化する。"}
 replication-in-the-clear.encrypt.note: {en: "Each host needs a certificate.", ja: "ホストごとに証明書が必要である。"}
 
@@ -121,7 +121,7 @@ why.recovery-site-of-one-host: {en: "It costs least, and replicas need no cluste
 why.small-pool: {en: "While one is down, two still hold the data and share the load.", ja: "1 台の停止中も、残る 2 台がデータを保持し、負荷を分担する。"}
 why.basic-group: {en: "It costs less, and no requirement calls for Enterprise.", ja: "Enterprise を必要とする要件がなく、費用を抑えられる。"}
 why.replication-in-the-clear: {en: "Microsoft recommends this, because Kerberos does not encrypt the traffic.", ja: "Kerberos では通信が暗号化されないため、Microsoft は証明書の使用を推奨している。"}
-why.required: {en: "Otherwise {whom} could miss the requirement on {what}.", ja: "この案でなければ、{whom}の「{what}」が未達となるおそれがある。"}
+why.required: {en: "A requirement of {whom} needs it: {what}.", ja: "この案でなければ、{whom}の「{what}」が未達となるおそれがある。"}
 why.test-systems: {en: "Test systems can be built again.", ja: "検証用のシステムは再構築できる。"}
 why.tiny-site: {en: "The RTO leaves time to replace a switch.", ja: "RTO の範囲内でスイッチを交換できる。"}
 why.single-host: {en: "A second one would run on the same host and stop with it.", ja: "2 台目を追加しても、同じホストの障害で同時に停止する。"}
@@ -137,7 +137,7 @@ mirror: {en: Replication between the storage systems, ja: 筐体間ミラーの�
 mirror.fact: {en: the storage systems can replicate and fail over as planned, ja: 設計どおりにミラーと切り替えができる}
 mirror.deny: {en: "The storage systems cannot do that.", ja: "ストレージ装置が対応していない。"}
 vendor-copy: {en: The replication product, ja: 他社製品による複製の可否}
-vendor-copy.fact: {en: the product can copy and fail over as planned, ja: 設計どおりに複製と切り替えができる}
+vendor-copy.fact: {en: "the product can replicate and fail over as planned", ja: "設計どおりに複製と切り替えができる"}
 vendor-copy.deny: {en: "The product cannot do that.", ja: "製品が対応していない。"}
 third-place: {en: Location of the quorum witness, ja: クォーラム監視の設置場所}
 third-place.fact: {en: a third location can hold the witness, ja: クォーラム監視を第 3 の拠点に設置できる}
@@ -153,11 +153,11 @@ unstated-surviving-controller: {en: Domain controller after a disaster, ja: 被�
 unstated-surviving-controller.fact: {en: a domain controller survives the disaster and can be reached, ja: 被災後も使用できる}
 unstated-surviving-controller.deny: {en: "None survives.", ja: "被災後は使用できない。"}
 unstated-database: {en: A database outside this design, ja: 本設計の対象外のデータベース}
-unstated-database.fact: {en: "the database of {whom} meets the same limits", ja: "{whom}のデータベースも同じ目標値を満たす"}
-unstated-database.deny: {en: "The database does not meet the limits.", ja: "データベースは目標値を満たさない。"}
-unstated-azure-line: {en: Line to Azure, ja: Azure への回線}
-unstated-azure-line.fact: {en: there is a line to Azure, ja: Azure への回線がある}
-unstated-azure-line.deny: {en: "There is no line.", ja: "回線はない。"}
+unstated-database.fact: {en: "the database of {whom} meets the same recovery targets", ja: "{whom}のデータベースも同じ目標値を満たす"}
+unstated-database.deny: {en: "The database does not meet the recovery targets.", ja: "データベースは目標値を満たさない。"}
+unstated-azure-line: {en: "WAN link to Azure", ja: "Azure への回線"}
+unstated-azure-line.fact: {en: "there is a WAN link to Azure", ja: "Azure への回線がある"}
+unstated-azure-line.deny: {en: "There is no such link.", ja: "回線はない。"}
 unstated-servers: {en: The existing servers, ja: 既設サーバーの仕様}
 unstated-servers.fact: {en: the servers are large enough, ja: 必要な仕様を満たす}
 unstated-servers.deny: {en: "They do not suffice; buy new servers.", ja: "仕様が不足するため、サーバーを新規に購入する。"}
@@ -179,6 +179,6 @@ unstated-replication.deny: {en: "It is not set up that way.", ja: "そのよう�
 unstated-outside-data: {en: Data outside the virtual disks, ja: 仮想ディスク外のデータの格納先}
 unstated-outside-data.fact: {en: its present storage stays, ja: 現在のストレージを継続して使用する}
 unstated-outside-data.deny: {en: "Its present storage does not stay.", ja: "現在のストレージは継続して使用できない。"}
-unstated-settings: {en: Settings in operation, ja: 稼働中の環境の設定}
+unstated-settings: {en: "Existing settings", ja: "既設環境の設定"}
 unstated-settings.fact: {en: the required settings are switched on, ja: 必要な設定が有効になっている}
 unstated-settings.deny: {en: "They are not switched on.", ja: "有効になっていない。"}

@@ -46,14 +46,14 @@ def lines_after(advice: Advice, kind: str, site: str) -> dict[str, str]:
 def test_machines_of_a_failed_host_start_on_the_others() -> None:
     lines = lines_after(reference(), "host", "Yokohama")
     assert "automatic restart" in lines["PRINT"]
-    assert "automatic takeover" in lines["SQL-ERP"]
+    assert "automatic failover" in lines["SQL-ERP"]
     assert "keeps quorum: 4 of 5 votes" in lines["Failover cluster, 4 hosts"]
 
 
 def test_a_lost_site_leaves_copies_that_wait_for_somebody() -> None:
     lines = lines_after(reference(), "site", "Yokohama")
-    assert "manual replica start" in lines["APP-MES"]
-    assert "manual switchover" in lines["SQL-ERP"]
+    assert "manual failover to replica" in lines["APP-MES"]
+    assert "manual failover" in lines["SQL-ERP"]
     assert "stays down" in lines["PRINT"]
     assert "down" not in lines["BACKUP"]
     assert lines["To do"]

@@ -331,7 +331,7 @@ def test_the_controller_at_the_other_site_takes_over_from_an_only_one():
         if "AD" in band.workloads
     ]
     assert [(len(band.machines), str(band.line)) for band in bands] == [
-        (1, "automatic takeover")
+        (1, "automatic failover")
     ] * 2
 
 

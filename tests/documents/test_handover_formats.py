@@ -90,7 +90,7 @@ def test_each_decision_has_its_record():
     assert len([one for one in files if one.startswith("site-")]) == len(expected)
     (customer,) = (files[path].decode() for path in files.keys() - of_the_rules(files).keys())
     assert "**Keep a copy of the backups away from the site.** A backup at the site" in customer
-    assert "This adds" in customer
+    assert "| +" in customer
     for path, content in of_the_rules(files).items():
         assert re.fullmatch(r"[\w-]+/[0-9]{4}-[\w-]+\.md", path)
         _, front, text = content.decode("utf-8").split("---\n", 2)

@@ -124,7 +124,7 @@ def test_standby_stands_at_its_own_site_and_takes_over_there():
     (standby,) = site_values(advice, "Annex").all_script_values()["VirtualMachines"]
     assert (standby["Role"], standby["New"]) == ("standby", True)
     failure = next(item for item in assessment_of(advice).platform_failures if item.id == "site")
-    assert "automatic takeover" in failure_view(advice, failure, "en").alternative_text
+    assert "automatic failover" in failure_view(advice, failure, "en").alternative_text
 
 
 def test_requirements_reach_acceptance_tests_and_sarif():
@@ -144,7 +144,7 @@ def test_member_without_quorum_is_not_drawn_as_taking_over():
     failure = next(item for item in assessment_of(advice).platform_failures if item.id == "host")
     text = failure_view(advice, failure, "en").alternative_text
     assert "automatic restart" in text
-    assert "automatic takeover" not in text
+    assert "automatic failover" not in text
 
 
 @pytest.mark.long_repeats(keep_every=3)

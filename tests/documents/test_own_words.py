@@ -79,7 +79,7 @@ def test_page_one_has_the_background_first_and_the_decisions_last():
     parts += ["### To buy", "### Decisions made", "### Decisions before ordering"]
     places = [summary.index(part) for part in parts]
     assert places == sorted(places)
-    made = [(row["Decided"], row["Remark"]) for row in rows(summary, "Subject", "Decided")]
+    made = [(row["Decided"], row["Remark"]) for row in rows(summary, "Decision", "Decided")]
     risk = "all data of DB, ERP and Mail would be lost for good with the site."
     assert made == [
         (f"No off-site backup. Unless one is arranged separately, {risk}", "–"),
@@ -143,9 +143,9 @@ def test_an_answer_survives_unrelated_edits_but_never_moves_to_another_question(
     advice = recommended(replace(edited, own_words=answered().own_words), AS_OF)
     text = report(advice, "en")
     (made,) = rows(chapter(text, "Decisions made"), "Decided")
-    assert "Spare hosts" in made["Subject"]
+    assert "Spare hosts" in made["Decision"]
     # nobody has accepted the loss of the site for the new system
-    assert any("Loss of the site" in row["Subject"] for row in decisions(text))
+    assert any("Off-site backup" in row["Subject"] for row in decisions(text))
     (earlier,) = rows(chapter(text, "Appendix: Earlier answers"), "Answer")
     assert (earlier["Subject"], earlier["Answer"]) == ("The site", "Accepted")
     (unmatched,) = json.loads(assessment_json(advice, "en"))["unmatched_answers"]

@@ -74,7 +74,7 @@ def test_a_controller_whose_peer_takes_over_waits_for_no_operator():
         ["between: [Town, Port], replica_mbps: 100"],
     )
     text = page_one(recommended(advice.design, advice.as_of))
-    assert happens(text, "a host fails")["Logon"].way == "automatic takeover"
+    assert happens(text, "a host fails")["Logon"].way == "automatic failover"
     assert "until an operator" not in text
 
 
@@ -128,5 +128,5 @@ workloads:
 - {name: Labels, site: Plant, product: print-server, survive: {isolation: yes}}
 """
     text = report(recommended(parse(design).design, "2026-12-30"), "en")
-    assert happens(text, "its site is lost")["AD"].way.startswith("automatic takeover")
+    assert happens(text, "its site is lost")["AD"].way.startswith("automatic failover")
     assert "at another site takes over first" in chapter(text, "Loss of the site")

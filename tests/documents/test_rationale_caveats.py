@@ -15,7 +15,7 @@ from knowledge.text.estate.assessment import duration_range_text
 from tests.documents.test_rationale_facts import CLUSTER, SIZE
 from tests.documents.test_report import SITE, advised, example
 from tests.support.example_advice import AS_OF
-from tests.support.rationale import chapter, rows
+from tests.support.rationale import chapter, decisions, rows
 
 pytestmark = pytest.mark.sweep
 
@@ -58,7 +58,7 @@ def test_a_guest_that_the_hosts_refuse_is_not_counted_again_as_out_of_support():
     summary = chapter(report(advised(CLUSTER % "" + machines), "en"), "1. Summary")
     missed = {row["Status"]: row["VMs"] for row in rows(summary, "Status")}
     assert (missed["Not met"], missed["At risk"]) == ("Scanner", "Archive")
-    assert sum("Scanner" in row["Subject"] for row in rows(summary, "Subject")) == 1
+    assert sum("Scanner" in row["Subject"] for row in decisions(summary)) == 1
 
 
 @pytest.mark.parametrize("is_required", [True, False])

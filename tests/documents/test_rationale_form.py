@@ -94,7 +94,7 @@ def branches():
 
 def test_page_one_holds_all_that_is_needed_to_decide_in_this_order():
     summary = chapter(report(city(), "en"), "1. Summary")
-    parts = ["4 hosts", "**9**", "```mermaid", "| Failure |", "4 servers", "| We recommend |"]
+    parts = ["4 hosts", "**9**", "```mermaid", "| Failure |", "4 servers", "| Option |"]
     places = [summary.index(part) for part in parts]
     assert places == sorted(places)
 
@@ -175,7 +175,7 @@ def test_identical_sites_are_described_once():
     assert [row["Resource"] for row in rows(text, "Resource")] == [
         *("Processors", "Memory", "Disk space")
     ]
-    assert {row[1] for head, *body in tables(text) if "What happens" in head for row in body} == {
+    assert {row[1] for head, *body in tables(text) if "Recovery" in head for row in body} == {
         "All 6 VMs"
     }
 
@@ -284,7 +284,7 @@ def test_machines_that_have_only_host_names_go_by_them():
     lines = (f"{name},Windows Server 2022,2,4,50" for name in names)
     design = design_of("\n".join(["Name,OS,vCPU,Memory (GB),Disk (GB)", *lines]))
     failed = happens(report(recommended(design, AS_OF), "en"), "its service stops")
-    assert failed["dc01, dc02 and dc03"].way == "automatic takeover"
+    assert failed["dc01, dc02 and dc03"].way == "automatic failover"
 
 
 def test_machines_that_miss_one_limit_get_one_decision_with_each_cure():
@@ -333,7 +333,7 @@ def test_several_domain_controllers_stand_in_for_each_other_whatever_fails():
     controller = "site: S, product: ad-domain-controller, instances: 1"
     advice = from_text("{name: S, host_release: 2025}", *(f"name: {n}, {controller}" for n in "AB"))
     stopped = happens(report(advice, "en"), "its service stops")
-    assert stopped["All 2 VMs"].way == "automatic takeover"
+    assert stopped["All 2 VMs"].way == "automatic failover"
 
 
 def test_the_proposal_names_the_one_method_inside_the_guests():
@@ -422,5 +422,5 @@ def test_direct_cables_and_a_running_controller_are_told_as_such():
     text = report(recommended(design, AS_OF), "en")
     recovery_site = text.partition('subgraph s1["DR"]')[2].partition("\n  end")[0]
     assert "ERP<br/>3 VMs, off" in recovery_site
-    assert "DC<br/>1 VM, automatic takeover" in recovery_site
+    assert "DC<br/>1 VM, automatic failover" in recovery_site
     assert "2 of the network ports connect the two hosts directly" in text

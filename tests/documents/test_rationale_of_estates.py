@@ -142,7 +142,7 @@ workloads:
 - {{name: Apps, site: Leeds, product: other, instances: 9, {SIZE}, survive: {{site: no}}}}
 """)
     text = report(advice, "en")
-    assert any("Loss of the site" in row["Subject"] for row in decisions(text))
+    assert any("Off-site backup" in row["Subject"] for row in decisions(text))
     assert "Replica Broker" in chapter(text, "Loss of the site")
     assert "No copy of the VMs is kept" in chapter(text, "Loss of the site")
 
@@ -258,7 +258,7 @@ def test_a_restore_is_met_only_with_replacement_hosts_and_asks_for_them():
 def test_a_failover_to_azure_says_so_and_assumes_nothing_against_it():
     text = offsite("azure: yes, azure_mbps: 100")
     (lost,) = happens(text, "its site is lost").values()
-    assert lost.way == "manual start in Azure – met with conditions"
+    assert lost.way == "manual failover to Azure – met with conditions"
     assert "depends on a domain controller that survives" in text
     assert "not connect to Azure" not in text
 
@@ -325,4 +325,4 @@ def test_a_stated_backup_is_told_although_nothing_requires_it():
     text = one_site("name: App, product: other", ", offsite: {backup: yes, backup_hours: 6}")
     loss = chapter(text, "Loss of the site")
     assert ("Up to 6 h of data" in loss, "no copy" in loss) == (True, False)
-    assert not any("Loss of the site" in row["Subject"] for row in decisions(text))
+    assert not any("Off-site backup" in row["Subject"] for row in decisions(text))

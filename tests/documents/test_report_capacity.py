@@ -68,7 +68,7 @@ def test_without_figures_nothing_is_guessed() -> None:
     text = report(advised(LOADED.replace("memory: 8, ", "") % (128, 100)), "en")
     expected, status = missed(text)["A host fails", "Memory"]
     assert ("Not stated" in expected, status) == (True, "Unknown")
-    assert any("How much memory" in row["Subject"] for row in rows(text, "Subject"))
+    assert any("How much memory" in row["Subject"] for row in decisions(text))
     assert "Memory" not in {row["Resource"] for row in rows(text, "Resource")}
 
 

@@ -213,7 +213,7 @@ workloads:
 """
     text = report(recommended(advised(design).design, "2026-12-25"), "en")
     assert "If its site is lost, we assume that SILENT must recover." in text
-    assert happens(text, "its site is lost")["STATED"].outage == "not required"
+    assert happens(text, "its site is lost")["STATED"].outage == "no target"
     assert re.search(r"survive the loss of the site[^|]*\| SILENT \|", chapter(text, "to confirm"))
 
 
@@ -247,7 +247,7 @@ workloads:
 - {name: Directory, site: Mill, product: ad-domain-controller, deployment: multi-master,
    instances: 2, survive: {host: yes, site: yes}, second_copy: {site: Harbour}}
 """)
-    assert rows(report(advice, "en"), "Failure")[-1]["Failure"] == "If Mill is lost"
+    assert rows(report(advice, "en"), "Failure")[-1]["Failure"] == "Loss of Mill"
 
 
 def test_the_risks_of_a_cure_that_two_systems_share_are_told_once_for_both():

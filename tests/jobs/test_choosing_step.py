@@ -55,14 +55,17 @@ def given(stem):
 
 def made(design):
     found = rows(report(assess(design)), "Decided")
-    return [(row["Subject"], row["Decided"], row.get("Remark")) for row in found]
+    return [
+        (row["Decision"].partition(". ")[2], row["Decided"], row.get("Remark")) for row in found
+    ]
 
 
 def test_two_hosts_are_ordered_and_the_record_outlives_its_cause():
     design = parse(TWO_SITES).design
     (row,) = (row for row in decisions(report(assess(design))) if "York" in row["Subject"])
     assert row["We recommend"].startswith("One host.")
-    assert row["Alternative"].startswith("A cluster of two. This adds 1 server")
+    assert row["Alternative"].startswith("A cluster of two. The VMs can restart")
+    assert "+1 server" in row["Alternative"]
     after = taken(design, HOSTS, "two-hosts", remark="For months.")
     assert [ordered(own, "server", "York") for own in (design, after)] == [1, 2]
     assert "only one host" not in chapter(report(assess(after)), "Risks that remain")
@@ -96,7 +99,7 @@ def test_a_risk_that_is_kept_stands_as_accepted_and_nothing_else_changes():
 @pytest.mark.sweep
 def test_doing_without_the_backup_copy_is_one_decision_that_can_be_reversed():
     design = parse(TWO_SITES).design
-    assert "all data of Files is lost" in str(decisions(report(assess(design))))
+    assert "All data of Files would be lost" in str(decisions(report(assess(design))))
     without = taken(design, "site-loss", "keep-local")
     assert "site-loss" not in {own.decision.topic for own in open_decisions(assess(without).advice)}
     again = taken(without, "site-loss", "copy-backup")

@@ -153,7 +153,8 @@ def test_advice_that_is_not_followed_is_said_before_and_after_the_decision():
     before, after = assess(given), assess(taken(given, LAYERS, "two-layers"))
     row = decisions(report(before))[-1]
     assert row["We recommend"].startswith("The host cluster alone. No requirement needs")
-    assert row["Alternative"].startswith("In this design: Keep two layers")
+    assert row["Alternative"].startswith("Keep the guest cluster.")
+    assert row["Alternative"].endswith("in this design")
     assert LAYERS not in [own.decision.topic for own, _ in choices_as_proposed(before.advice)]
     (row,) = rows(report(after), "Decided")
     assert row["Our advice"].startswith("We recommend: The host cluster alone.")
@@ -205,7 +206,7 @@ def test_two_hosts_are_an_option_only_where_they_carry_the_load():
     given = released("thirteen-vms")
     (decision,) = listed(given, "small-pool")
     (two,) = (own for own in decision["choices"] if own["id"] == "two-hosts")
-    assert "saves 1 server" in two["effect"]
+    assert "\N{MINUS SIGN}1 server" in two["effect"]
     assert "Risk removed" not in two["effect"]
     assert ordered(taken(given, "small-pool", "two-hosts"), "server", "Main") == 2
     specified = changes_at_site("Main", {"host_count": 2, "shared_storage.s2d": "yes"})

@@ -115,7 +115,7 @@ def test_names_stay_text_and_each_event_has_its_way(read):
         "workloads:", "- {name: Far, host_release: 2025, host_count: 1}\nworkloads:"
     )
     host, lost = read(briefing_of(advise(parse(text).design, AS_OF)), "en")
-    assert [host[1], lost[0]] == [name, f"If {site} is lost"]
+    assert [host[1], lost[0]] == [name, f"Loss of {site}"]
     assert [row[2].strip("?△ ") for row in (host, lost)] == [
         "automatic restart",
         "restore from backup",

@@ -39,7 +39,7 @@ def _check_names(failure, systems, section, row, blueprint, language):
     workloads = blueprint.workloads
     scope = {name for name in workloads if section.site in ("", workloads[name].site)}
     assert scope >= set(row.workloads)
-    key = "briefing.site-lost" if section.site else f"briefing.incident.{section.incident}"
+    key = "briefing.site-lost" if section.site else f"briefing.failure.{section.incident}"
     assert failure == phrase(key, language, site=section.site)
     vms = vm_count_text(
         sum(len(workloads[name].stated_members) for name in row.workloads), language

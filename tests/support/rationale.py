@@ -59,7 +59,33 @@ def misses(text: str) -> list[dict[str, str]]:
 
 
 def decisions(text: str) -> list[dict[str, str]]:
-    return rows(text, "Subject", "We recommend")
+    """The open decisions and conditions, each with its first option and the others."""
+    options: dict[str, list[str]] = {}
+    for row in (*rows(text, "Decision", "Option"), *rows(text, "Decision", "To confirm")):
+        subject, *cells = row.values()
+        options.setdefault(subject, []).append(" ".join(cells).removeprefix("Recommended: "))
+    numbered = sorted((int(subject.partition(". ")[0]), subject) for subject in options)
+    return [
+        {
+            "Subject": subject.partition(". ")[2],
+            "We recommend": options[subject][0],
+            "Alternative": " ".join(options[subject][1:]),
+        }
+        for _, subject in numbered
+    ]
+
+
+_FAILURES = {
+    "a host fails": "Host failure",
+    "one building is lost": "Loss of one building",
+    "its site is lost": "Loss of (?!one building).+",
+    "another site is lost": "Loss of another site",
+    "a host is in maintenance": "Host maintenance",
+    "its operating system hangs": "Guest OS hang",
+    "its service stops": "Service failure",
+    "its site is cut off": "WAN link failure",
+    "its data is corrupted": "Data corruption",
+}
 
 
 class Outcome(NamedTuple):
@@ -73,11 +99,9 @@ def happens(text: str, event: str) -> dict[str, Outcome]:
     found = {}
     for head, *body in tables(text):
         if head[:2] == ["Failure", "Systems"]:
-            label = (
-                r"If (?!one building).+ is lost" if event == "its site is lost" else f"If {event}"
-            )
+            label = _FAILURES.get(event, f"Loss of {event.removesuffix(' is lost')}")
             found |= {row[1]: Outcome(*row[2:]) for row in body if re.fullmatch(label, row[0])}
-        elif head[:3] == ["Event", "System", "What happens"]:
+        elif head[:3] == ["Event", "System", "Recovery"]:
             for row in body:
                 if f"if {event}" in row[0].lower().split("; "):
                     found[row[1]] = Outcome(*row[2:5])

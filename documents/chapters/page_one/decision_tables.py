@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import (
-    choice_markdown,
     decided_choice_and_advice,
+    option_cells,
+    option_column_headings,
     section_with_details,
 )
 from documents.chapters.page_one.titles import heading_or_bold_title, titled_table
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
-from knowledge.briefing.answers.agreement import follows_advice
+from knowledge.briefing.answers.agreement import is_only_to_confirm
 from knowledge.briefing.answers.page_one_risks import (
     ENDING_SUPPORT,
     NO_SPARE_HOST,
@@ -28,7 +29,6 @@ from knowledge.briefing.approval.signed_decisions import (
     state_of_decision,
 )
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.decision_kinds import Trade
 from knowledge.briefing.emphasis.preparations import ending_guest_support
 from knowledge.briefing.failures.remaining_risks import RemainingRisk
 from knowledge.briefing.grouping import group_by_key
@@ -49,11 +49,10 @@ _MADE, _LEFT_OPEN = "own_words.made", "own_words.left-open"
 
 
 class _Row(NamedTuple):
-    """A decision in a table. One that is no longer raised has no number."""
+    """A row of a table of decisions, and the remark for a column that appears only if needed."""
 
-    number: int | None
     cells: Sequence[str]
-    remark: str
+    remark: str = ""
 
 
 def main_risks_list(context: Context) -> Iterator[str]:
@@ -100,90 +99,100 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
     as_signed = decisions_as_signed(context)
     signed = {own.id: own for own in as_signed or ()}
     is_recorded = as_signed is not None and bool(context.advice.design.signed[-1].decided)
-    still_open = "approval.raised-since" if is_recorded else "front_page.decisions"
-    is_followed = all(
-        follows_advice(text.numbered, [own.choice for own in text.choices]) for text in texts
-    )
     by_state = group_by_key(
         (state_of_decision(text.numbered, signed.get(text.numbered.id)), text) for text in texts
     )
-    for state, title in zip(DecisionState, (_MADE, _LEFT_OPEN, still_open), strict=True):
-        listed = by_state.get(state, [])
-        if rows := [*_table_rows(context, state, listed, signed, marks_design=not is_followed)]:
-            yield from _table(context, title, rows)
-    has_open = bool(by_state.keys() - {DecisionState.MADE})
-    if has_open and is_followed:
-        yield context.text("deciding.followed")
+    gone = group_by_key(
+        (state_of_decision(None, own), _row_no_longer_raised(context, own))
+        for own in signed.values()
+        if own.today is None
+    )
+    made, left, raised = (by_state.get(state, []) for state in DecisionState)
+    rows = [_made_decision_row(context, text, signed.get(text.numbered.id)) for text in made]
+    head = context.column_headings("decided", "our-advice", area="front_page")
+    yield from _table(context, _MADE, head, [*rows, *gone.get(DecisionState.MADE, ())])
+    yield from _options_table(
+        context, _LEFT_OPEN, left, gone.get(DecisionState.LEFT_OPEN_AT_APPROVAL, [])
+    )
+    if is_recorded:
+        yield from _options_table(context, "approval.raised-since", raised)
+    else:
+        yield from _tables_before_ordering(context, raised)
     is_older_signature = as_signed is not None and not is_recorded
-    if is_older_signature and (has_open or briefing_of(context.advice).conditions):
+    if is_older_signature and (raised or briefing_of(context.advice).conditions):
         yield context.text("approval.not-recorded")
 
 
-def _table_rows(
-    context: Context,
-    state: DecisionState,
-    texts: Sequence[DecisionText],
-    signed: Mapping[str, SignedDecision],
-    *,
-    marks_design: bool,
-) -> Iterator[_Row]:
-    """Yield the rows of today's decisions, and then of those that only the signature has."""
+def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[str]:
+    """Yield the open decisions with their options, and then one row for each condition."""
+    groups = group_by_key((is_only_to_confirm(text.numbered), text) for text in texts)
+    yield from _options_table(context, "front_page.decisions", groups.get(False, []))
+    rows = [
+        _Row(
+            [
+                _subject_cell(context, text),
+                context.join_sentences(
+                    map(escape, (text.choices[0].label, text.choices[0].effect))
+                ),
+            ],
+            text.numbered.reply.remark,
+        )
+        for text in groups.get(True, ())
+    ]
+    yield from _table(
+        context, "deciding.to-confirm", [context.text("deciding.column.confirm")], rows
+    )
+
+
+def _options_table(
+    context: Context, title: str, texts: Sequence[DecisionText], further_rows: Sequence[_Row] = ()
+) -> Iterator[str]:
+    """Yield a row for each option. A decision is named in the first of its rows."""
+    rows = []
     for text in texts:
-        if state is DecisionState.MADE:
-            cells = _made_decision_cells(context, text, signed.get(text.numbered.id))
-        else:
-            cells = _open_decision_cells(context, text, marks_design=marks_design)
-        yield _Row(text.numbered.number, cells, text.numbered.reply.remark)
-    for own in signed.values():
-        if own.today is None and state is state_of_decision(None, own):
-            yield _row_no_longer_raised(context, own)
+        first, *others = (option_cells(context, text, choice) for choice in text.choices)
+        rows.append(_Row([_subject_cell(context, text), *first], text.numbered.reply.remark))
+        if not is_only_to_confirm(text.numbered):
+            rows += (_Row([" ", *cells]) for cells in others)
+    return _table(context, title, option_column_headings(context), [*rows, *further_rows])
 
 
-def _made_decision_cells(
-    context: Context, text: DecisionText, signed: SignedDecision | None
-) -> list[str]:
+def _subject_cell(context: Context, text: DecisionText) -> str:
+    section = section_with_details(text.numbered.decision)
+    subject = context.with_section_reference(escape(text.question), section)
+    caveat = f" – {escape(text.caveat)}" if text.caveat else ""
+    return f"{text.numbered.number}. {subject}{caveat}"
+
+
+def _made_decision_row(context: Context, text: DecisionText, signed: SignedDecision | None) -> _Row:
     if signed is None or signed.stands_as_signed:
-        return [escape(text.question), *decided_choice_and_advice(context, text)]
-    agreement = signed.agreement_with(own.choice for own in text.choices)
-    advice = context.text(f"deciding.advice.{agreement}", choice=escape(text.choices[0].label))
-    return [escape(text.question), escape(signed_outcome(signed, context.language)), advice]
+        cells = decided_choice_and_advice(context, text)
+    else:
+        agreement = signed.agreement_with(own.choice for own in text.choices)
+        advice = context.text(f"deciding.advice.{agreement}", choice=escape(text.choices[0].label))
+        cells = [escape(signed_outcome(signed, context.language)), advice]
+    subject = f"{text.numbered.number}. {escape(text.question)}"
+    return _Row([subject, *cells], text.numbered.reply.remark)
 
 
 def _row_no_longer_raised(context: Context, signed: SignedDecision) -> _Row:
-    subject = escape(signed_subject(signed, context.language))
-    outcome = (
-        escape(signed_outcome(signed, context.language))
-        if signed.is_made
-        else context.text("approval.no-longer-raised")
-    )
-    return _Row(None, [subject, outcome, _BLANK], signed.reply.remark)
+    cells = [_BLANK, context.text("approval.no-longer-raised"), _BLANK]
+    if signed.is_made:
+        cells = [escape(signed_outcome(signed, context.language)), _BLANK]
+    return _Row([escape(signed_subject(signed, context.language)), *cells], signed.reply.remark)
 
 
-def _open_decision_cells(context: Context, text: DecisionText, *, marks_design: bool) -> list[str]:
-    section = section_with_details(text.numbered.decision)
-    subject = context.with_section_reference(escape(text.question), section)
-    marks_design &= isinstance(text.numbered.decision, Trade)
-    first, *others = (
-        choice_markdown(context, choice, marks_design=marks_design) for choice in text.choices
-    )
-    others[1:] = (context.text("deciding.or", choice=other) for other in others[1:])
-    return [
-        subject,
-        context.join_sentences([first, escape(text.caveat)]),
-        context.join_sentences(others) or _BLANK,
-    ]
-
-
-def _table(context: Context, title: str, decisions: Sequence[_Row]) -> Iterator[str]:
-    """Yield a table of decisions with their numbers, and with their remarks if there are any."""
-    columns = ("decided", "our-advice") if title == _MADE else ("advice", "alternative")
-    head = [*context.column_headings("number", "question", *columns, area="front_page")]
-    rows = [[str(own.number or _BLANK), *own.cells] for own in decisions]
-    if any(own.remark for own in decisions):
+def _table(
+    context: Context, title: str, columns: Sequence[str], rows: Sequence[_Row]
+) -> Iterator[str]:
+    """Yield a table of decisions unless it is empty, with their remarks if there are any."""
+    head = [context.text("deciding.column.decision"), *columns]
+    cells = [[*row.cells] for row in rows]
+    if any(row.remark for row in rows):
         head.append(context.text("own_words.column.remark"))
-        for row, own in zip(rows, decisions, strict=True):
-            row.append(escape(own.remark) or _BLANK)
-    return titled_table(context, title, head, rows)
+        cells = [[*row.cells, escape(row.remark) or _BLANK] for row in rows]
+    if rows:
+        yield from titled_table(context, title, head, cells)
 
 
 def lapsed_answers_table(context: Context) -> Iterator[str]:

@@ -25,18 +25,21 @@ class Span(NamedTuple):
     colour: str = ""
     size: float = 0
     """Points, if the text is not as large as its style says."""
+    italic: bool = False
 
 
 def spans_from_token(inline: Token) -> Iterator[Span]:
     """Yield the formatted spans of a parsed line."""
-    bold, address = False, ""
+    bold, italic, address = False, False, ""
     for token in inline.children or ():
         if token.type in ("strong_open", "strong_close"):
             bold = token.type == "strong_open"
+        elif token.type in ("em_open", "em_close"):
+            italic = token.type == "em_open"
         elif token.type in ("link_open", "link_close"):
             address = str(token.attrs.get("href", ""))
         elif text := " " if token.type == "softbreak" else token.content:
-            yield Span(text, bold, token.type == "code_inline", address)
+            yield Span(text, bold, token.type == "code_inline", address, italic=italic)
 
 
 def spans_from_markdown(markdown: str) -> tuple[Span, ...]:
@@ -57,6 +60,8 @@ def append_spans_to_paragraph(paragraph: Paragraph, line: tuple[Span, ...]) -> N
             looks.append(word_xml_element("rFonts", ascii=CODE_FONT, hAnsi=CODE_FONT))
         if span.bold:
             looks.append(word_xml_element("b"))
+        if span.italic:
+            looks.append(word_xml_element("i"))
         if span.colour:
             looks.append(word_xml_element("color", val=span.colour))
         if span.size:

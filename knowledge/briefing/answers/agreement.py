@@ -7,7 +7,8 @@ from enum import StrEnum
 
 from facts.sections.own_words import ACCEPTED
 from knowledge.briefing.answers.replies import NumberedDecision
-from knowledge.briefing.decision_kinds import Choice
+from knowledge.briefing.decision_kinds import ACCEPT, Choice, Conditional
+from knowledge.estate.assessment.answered_conditions import ASSUME
 
 
 class Agreement(StrEnum):
@@ -41,8 +42,11 @@ def agreement_of(choice: Choice, *, was_advised: bool) -> Agreement:
     return Agreement.REVISED if was_advised else Agreement.NOT_FOLLOWED
 
 
-def follows_advice(numbered: NumberedDecision, choices: Sequence[Choice]) -> bool:
-    """Tell whether the design has the first of the choices, or a decided one that we accept."""
-    return (
-        agreement_on(numbered, choices).is_in_order if numbered.is_made else choices[0].is_current
-    )
+def is_shown_as_recommended(choice: Choice, agreement: Agreement) -> bool:
+    """Tell whether to mark a choice. We advise neither to drop protection nor to accept a miss."""
+    return choice.is_recommended and agreement is not Agreement.ACCEPTABLE and choice.id != ACCEPT
+
+
+def is_only_to_confirm(numbered: NumberedDecision) -> bool:
+    """Tell whether a decision is a condition that nobody has answered."""
+    return isinstance(numbered.decision, Conditional) and numbered.decision.current == ASSUME

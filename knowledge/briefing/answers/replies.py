@@ -126,7 +126,7 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
     """Number the decisions by their topics, so that one keeps its place when it is made."""
     replies = advice.design.own_words.replies
     found = decisions_by_reply_id(advice, customer_decisions_for(advice))
-    topics = (*CURED_TOPICS, "unanswered", *_CONDITIONS, *trades_by_topic())
+    topics = (*CURED_TOPICS, "unanswered", *trades_by_topic(), *_CONDITIONS)
     places = {topic: place for place, topic in enumerate(topics)}
     ids = sorted(found, key=lambda key: places.get(found[key].topic, len(places)))
     for number, key in enumerate(ids, 1):

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
-from facts.sections.prices import Kind
+from facts.sections.prices import Kind, Prices
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import (
@@ -24,6 +24,7 @@ from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
@@ -67,6 +68,8 @@ class ChoiceEffect:
     """The equipment that takes the place of another model."""
     rebuilt_sites: tuple[str, ...]
     """The sites that get another platform."""
+    cost_percent: int | None
+    """The estimated change in the cost of the whole order; None if that would say nothing."""
 
 
 def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SITE) -> Advice:
@@ -138,7 +141,19 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         new_risks=_risks_beyond(after, before),
         exchanged=tuple(_exchanged_items(new_order, old_order)),
         rebuilt_sites=tuple(sites_with_other_platform(before, after)),
+        cost_percent=_cost_change_percent(new_order, old_order, before.design.prices),
     )
+
+
+def _cost_change_percent(
+    order: Sequence[Item], earlier: Sequence[Item], prices: Prices
+) -> int | None:
+    """Return the change in cost, if sizes are known and servers give it a base."""
+    is_sized = not any(item.at_least for item in (*order, *earlier))
+    if not is_sized or all(item.kind is not Kind.SERVER for item in earlier):
+        return None
+    ratio = compare_order_costs(order, earlier, prices).ratio
+    return None if ratio is None else round(100 * (ratio - 1))
 
 
 def _exchanged_items(order: Sequence[Item], earlier: Sequence[Item]) -> Iterator[Item]:

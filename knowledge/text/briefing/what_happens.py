@@ -36,6 +36,11 @@ def incident_heading(incident: Incident, language: str) -> str:
     return phrase(f"briefing.incident.{incident}", language)
 
 
+def failure_name(incident: Incident, language: str) -> str:
+    """Return a kind of failure that requirements can cover, as a noun."""
+    return phrase(f"briefing.failure.{incident}", language)
+
+
 def recovery_way_text(way: Way, language: str, provider: str = "") -> str:
     """Say briefly how a system recovers, with the ``provider`` that it waits for or lacks."""
     text = phrase(f"briefing.way.{way}", language, name=provider)
@@ -69,7 +74,7 @@ def way_outage_and_loss_entries(
     if cell.way.stays_down:
         outage = loss = _NO_FIGURE
         if cell.standing is Standing.NOT_REQUIRED:
-            outage = standing_label(cell.standing, language)
+            outage = phrase("briefing.no-target", language)
     if cell.loses_all_data:
         loss = phrase("briefing.loss.all", language)
     way, standing = recovery_way_text(cell.way, language, provider), cell.standing

@@ -11,8 +11,8 @@ from knowledge.briefing.standing import Standing
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.text.briefing.what_happens import (
     Entry,
+    failure_name,
     footnotes_for_cells,
-    incident_heading,
     standing_label,
     way_outage_and_loss_entries,
     way_outage_and_loss_headings,
@@ -66,7 +66,7 @@ def what_happens_rows(table: Table, blueprint: Blueprint, language: str) -> list
 def _section_failure_heading(section: Section, language: str) -> str:
     if section.site:
         return phrase("briefing.site-lost", language, site=section.site)
-    return incident_heading(section.incident, language)
+    return failure_name(section.incident, language)
 
 
 def _systems_of_row_text(row: TableRow, blueprint: Blueprint, language: str) -> str:

@@ -3,87 +3,115 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
+from facts.sections.prices import Kind
 from knowledge.advice import Advice
-from knowledge.briefing.choices.outcomes import ChoiceEffect
+from knowledge.briefing.choices.outcomes import ChangedRecovery, ChoiceEffect
 from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.briefing.risks import remaining_risk_title
 from knowledge.text.briefing.what_happens import (
     append_outage_to_recovery_way,
-    incident_heading,
+    failure_name,
     way_outage_and_loss_entries,
 )
-from knowledge.text.catalogue import phrase
-from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
+from knowledge.text.catalogue import first_existing_phrase, phrase
+from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.order import (
     MINOR_KINDS,
+    has_placeholder_quantity,
     item_description_parts,
     main_items_summed_by_kind,
-    short_item_text,
+    planned_change_texts_of_item,
+    quantity_with_counter_word,
 )
 from knowledge.text.sentences import comma_list, join_phrases_for_table_cell
 
+_PLUS, _MINUS = "+", "\N{MINUS SIGN}"
 
-def effect_sentences(before: Advice, effect: ChoiceEffect, language: str) -> Iterator[str]:
-    """Yield the changes of the order list, then of recoveries and risks, then of the verdict."""
-    order = {
-        key: [
-            short_item_text(item, language)
-            for item in main_items_summed_by_kind(items)
-            if item.kind not in MINOR_KINDS
-        ]
-        for key, items in (("adds", effect.added), ("saves", effect.saved))
-    }
-    for key, texts in order.items():
-        if texts:
-            yield phrase(
-                f"deciding.effect.{key}", language, what=join_names_with_and(texts, language)
-            )
-    if exchanged := dict.fromkeys(_exchange_text(item, language) for item in effect.exchanged):
-        yield phrase(
-            "deciding.effect.exchanges",
-            language,
-            what=join_phrases_for_table_cell(exchanged, language),
-        )
-    elif not any(order.values()):
-        key = "other-order" if effect.changes_order else "same-order"
-        yield phrase(f"deciding.effect.{key}", language)
+
+def order_change_text(effect: ChoiceEffect, language: str) -> str:
+    """Return the list of what a choice adds, saves and exchanges, with the change in cost."""
+    entries = [
+        _signed_item_text(item, sign, language)
+        for sign, items in ((_PLUS, effect.added), (_MINUS, effect.saved))
+        for item in main_items_summed_by_kind(items)
+        if item.kind not in MINOR_KINDS
+    ]
+    entries += dict.fromkeys(_exchange_text(item, language) for item in effect.exchanged)
+    if not entries:
+        return phrase(f"deciding.order.{'details' if effect.changes_order else 'same'}", language)
+    items = comma_list(entries, language)
+    if not (percent := effect.cost_percent):
+        return items
+    change = f"{_PLUS if percent > 0 else _MINUS}{abs(percent)}"
+    return phrase("deciding.order.cost", language, items=items, percent=change)
+
+
+def _signed_item_text(item: Item, sign: str, language: str) -> str:
+    if item.kind is Kind.UPGRADE and item.change:
+        name = planned_change_texts_of_item(item, language)[0]
+        return phrase("deciding.order.upgrade", language, sign=sign, name=name)
+    keys = [f"deciding.item.{item.kind}.one"] if item.count == 1 else []
+    name = first_existing_phrase(
+        [*keys, f"deciding.item.{item.kind}"], language, edition=item.of.title()
+    )
+    if has_placeholder_quantity(item):
+        return phrase("deciding.order.unsized", language, sign=sign, name=name)
+    amount = quantity_with_counter_word(replace(item, at_least=False, doubts=frozenset()), language)
+    key = "deciding.order.item.at-least" if item.at_least else "deciding.order.item"
+    return phrase(key, language, amount=sign + amount, name=name)
+
+
+def consequence_entries(
+    before: Advice, effect: ChoiceEffect, language: str, *, note: str
+) -> Iterator[str]:
+    """Yield the changed recoveries, platforms, risks and result, each under its label.
+
+    The ``note`` of an option says what it is for, so the data and the risks that it saves are not
+    listed again.
+    """
     blueprint = blueprint_of(effect.after)
+    recoveries = [
+        own
+        for own in effect.recoveries
+        if not (note and (own.only_saves_data or own.cell.loses_all_data))
+    ]
+    if not recoveries:
+        yield note
+    yield from (_recovery_entry(own, blueprint, language) for own in recoveries)
     for site in effect.rebuilt_sites:
         cluster = blueprint.clusters_at(site)[0]
         key = f"storage.{cluster.storage.kind}" if cluster.clustered else "standalone.uncounted"
-        yield phrase(
-            "deciding.effect.platform",
-            language,
-            site=site,
-            what=phrase(f"front_page.{key}", language),
-        )
-    for changed in effect.recoveries:
-        kind = "saved" if changed.only_saves_data else "recovery"
-        way, _, _ = way_outage_and_loss_entries(changed.cell, blueprint, language)
-        yield phrase(
-            "deciding.effect.lost" if changed.cell.loses_all_data else f"deciding.effect.{kind}",
-            language,
-            incident=incident_heading(changed.incident, language),
-            whom=display_name_for_subjects(blueprint, changed.workloads, language),
-            way=append_outage_to_recovery_way(way.text, changed.cell, language),
-        )
+        what = phrase(f"front_page.{key}", language)
+        yield phrase("deciding.effect.platform", language, site=site, what=what)
     for key, advice, risks in (
-        ("removes", before, effect.removed_risks),
+        ("removes", before, () if note else effect.removed_risks),
         ("brings", effect.after, effect.new_risks),
     ):
         if titles := dict.fromkeys(remaining_risk_title(advice, risk, language) for risk in risks):
             what = join_phrases_for_table_cell(titles, language)
             yield phrase(f"deciding.effect.{key}", language, what=what)
     if effect.standing:
-        standing = phrase(f"briefing.standing.{effect.standing}", language)
-        yield phrase("deciding.effect.verdict", language, standing=standing)
+        yield phrase(f"deciding.result.{effect.standing}", language)
+
+
+def _recovery_entry(changed: ChangedRecovery, blueprint: Blueprint, language: str) -> str:
+    way, _, _ = way_outage_and_loss_entries(changed.cell, blueprint, language)
+    return phrase(
+        "deciding.effect.lost" if changed.cell.loses_all_data else "deciding.effect.recovery",
+        language,
+        incident=failure_name(changed.incident, language),
+        whom=display_name_for_subjects(blueprint, changed.workloads, language),
+        way=append_outage_to_recovery_way(way.text, changed.cell, language),
+    )
 
 
 def _exchange_text(item: Item, language: str) -> str:
-    kind = item.kind if item.size_gb else "other"
-    name = comma_list(item_description_parts(item, language)[:2], language)
+    kind = item.kind if item.size_gb or (item.kind is Kind.SWITCH and item.of) else "other"
+    name = comma_list(item_description_parts(item, language)[1:2], language)
     return phrase(
         f"deciding.effect.exchanged.{kind}",
         language,

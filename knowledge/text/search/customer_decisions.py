@@ -10,7 +10,7 @@ from facts.question_bank import by_id
 from facts.sections.own_words import ACCEPTED, DECLINED
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
-from knowledge.briefing.answers.agreement import Agreement, agreement_on
+from knowledge.briefing.answers.agreement import Agreement, agreement_on, is_shown_as_recommended
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
@@ -26,7 +26,7 @@ from knowledge.guidance import Guidance, guidance
 from knowledge.search.lasting_results import lasting
 from knowledge.text.answer_changes import join_actions
 from knowledge.text.briefing import risks
-from knowledge.text.catalogue import first_existing_phrase, join_with_catalogue_separators, phrase
+from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.assessment import (
     measure_and_event_text,
     subject_names_of_rows,
@@ -41,12 +41,11 @@ from knowledge.text.estate.cures import (
 )
 from knowledge.text.estate.machine_sets import (
     display_name_for_subjects,
-    join_names_with_and,
     name_for_vms_lacking,
 )
 from knowledge.text.estate.risks import risk_title
 from knowledge.text.explanation import answer_text, duration_text
-from knowledge.text.search.choice_effects import effect_sentences
+from knowledge.text.search.choice_effects import consequence_entries, order_change_text
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.shared_sentences import (
     common_leading_sentences,
@@ -71,8 +70,12 @@ class ChoiceText(NamedTuple):
 
     choice: kinds.Choice
     label: str
+    consequence: str
+    order: str
+    """The change to the order list; empty if it is not worked out."""
     effect: str
-    reason: str = ""
+    """Both of these in one text, for outputs without columns."""
+    reason: str
     """Why we recommend it."""
 
     @property
@@ -84,7 +87,7 @@ class ChoiceText(NamedTuple):
 class DecisionText(NamedTuple):
     """A decision with its subject and its choices, the recommended one first.
 
-    ``caveat`` says that the design does not yet follow the recommendation or an earlier answer.
+    ``caveat`` says that the design contradicts an earlier answer.
     """
 
     numbered: NumberedDecision
@@ -101,6 +104,10 @@ class DecisionText(NamedTuple):
         """Whether the recommendation was accepted or declined; empty while the decision is open."""
         by_choice = ACCEPTED if self.current.choice.is_recommended else DECLINED
         return (self.numbered.reply.answer or by_choice) if self.numbered.is_made else ""
+
+    def is_advised(self, text: ChoiceText) -> bool:
+        """Tell whether a choice is marked as our recommendation."""
+        return is_shown_as_recommended(text.choice, self.agreement)
 
     @property
     def current(self) -> ChoiceText:
@@ -124,8 +131,7 @@ def decision_subject(advice: Advice, decision: kinds.Decision, language: str) ->
         what = risk_title(advice, decision.fault.findings, language)
         return words.decision_phrase("subject", what=what, whom=whom)
     if isinstance(decision, kinds.Missed):
-        clause = _missed_requirements_clause(words, decision.named, start=True)
-        return words.decision_phrase("missed", misses=clause)
+        return _missed_requirements_clause(words, decision.named)
     subject = phrase(f"trades.{decision.topic}", language)
     if not (names := decision.sites or decision.workloads):
         return subject
@@ -201,28 +207,18 @@ def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> 
     choices = tuple(
         _cached_choice_text(words, numbered, choice) for choice in options_of(advice, numbered)
     )
-    first, caveats = choices[0], []
-    if not (
-        numbered.is_made
-        or decision.is_postponed
-        or isinstance(decision, kinds.Trade)  # its choices are marked
-        or first.choice.is_current
-        or first.choice.states_facts
-        or first.choice.asks
-    ):
-        caveats.append(words.decision_phrase("not-yet"))
-    if numbered.is_reopened:
-        caveats.append(words.decision_phrase("reopened"))
+    first = choices[0]
     agreement = agreement_on(numbered, [text.choice for text in choices])
     remark = words.decision_phrase(f"advice.{agreement}", choice=first.label)
-    recommendation = join_sentences([first.label, first.reason, first.effect], language)
+    label = "" if first.choice.id == kinds.ACCEPT and first.effect else first.label
+    recommendation = join_sentences([label, first.reason, first.effect], language)
     is_as_good = agreement is Agreement.ACCEPTABLE and isinstance(decision, kinds.Trade)
     return DecisionText(
         numbered=numbered,
         question=decision_subject(advice, decision, language),
         recommendation=remark if is_as_good else recommendation,
         choices=choices,
-        caveat=join_sentences(caveats, language),
+        caveat=words.decision_phrase("reopened") if numbered.is_reopened else "",
         agreement=agreement,
         advice="" if first.choice.id == kinds.ACCEPT else remark,  # there was nothing to advise
     )
@@ -264,22 +260,17 @@ def _choice_text(
 ) -> ChoiceText:
     advice, language, decision = words.advice, words.language, numbered.decision
     effect = effect_of_choice(advice, numbered, choice)
-    texts = list(effect_sentences(advice, effect, language)) if effect else []
+    assessed = advice
     if choice.raised:  # it is described as the design raised it
         advice, decision = advice_before_choice(advice, choice.withdraws), choice.raised
         words = _DecisionWriter(advice, language)
     label = choice_instruction(
         advice, decision, replace(choice, withdraws=""), language, is_assessed=effect is not None
     )
+    note = _note_text(words, decision, choice)
+    texts = [*consequence_entries(assessed, effect, language, note=note)] if effect else [note]
     if isinstance(decision, kinds.Conditional) and choice.id == CONFIRM:
-        texts = [] if choice.is_current else [_how_to_confirm(words, decision)]
-    elif effect is None:
-        key, whom = (
-            f"trades.{decision.topic}.{choice.id}.note",
-            words.name_subjects(decision.workloads),
-        )
-        keys = [key] if decision.workloads else [f"{key}.unnamed", key]
-        texts.append(first_existing_phrase(keys, language, whom=whom))
+        texts, effect = [] if choice.is_current else [_how_to_confirm(words, decision)], None
     texts.append(_drawback_text(decision, choice, language))
     if isinstance(decision, kinds.Refused) and choice.is_current:
         remedies = [remedy for own in (decision, *decision.settles) for remedy in own.remedies]
@@ -288,13 +279,25 @@ def _choice_text(
             texts = [words.decision_phrase("missed.besides", misses=misses)]
     has_no_way = choice.is_current and choice.is_recommended and not numbered.is_made
     if isinstance(decision, kinds.Refused | kinds.Missed) and has_no_way:
-        label, texts = words.decision_phrase("no-way"), [*_hints(words, decision)]
+        remedy = join_sentences(dict.fromkeys(_hints(words, decision)), language)
+        texts = [words.decision_phrase("remedy", remedy=remedy)] if remedy else texts
+    consequence = join_sentences(dict.fromkeys(texts), language)
+    order = order_change_text(effect, language) if effect else ""
+    labelled = order and words.decision_phrase("order.labelled", order=order)
     return ChoiceText(
         choice=choice,
         label=label,
-        effect=join_sentences(dict.fromkeys(texts), language),
+        consequence=consequence,
+        order=order,
+        effect=join_sentences([consequence, labelled], language),
         reason=_reason_text(words, decision, choice),
     )
+
+
+def _note_text(words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice) -> str:
+    key = f"trades.{decision.topic}.{choice.id}.note"
+    keys = [key] if decision.workloads else [f"{key}.unnamed", key]
+    return first_existing_phrase(keys, words.language, whom=words.name_subjects(decision.workloads))
 
 
 def _drawback_text(decision: kinds.Decision, choice: kinds.Choice, language: str) -> str:
@@ -437,30 +440,23 @@ def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
     return join_sentences(texts, words.language)
 
 
-def _missed_requirements_clause(
-    words: _DecisionWriter, remedies: Iterable[kinds.Remedy], *, start: bool = False
-) -> str:
+def _missed_requirements_clause(words: _DecisionWriter, remedies: Iterable[kinds.Remedy]) -> str:
     """Say which systems miss which requirements. Those with the same misses share a clause."""
     rows: dict[tuple[str, str], list[Row]] = {}
     for remedy in remedies:
         what = measure_and_event_text(remedy.rows[0], words.language)
         rows.setdefault((remedy.rows[0].status, what), []).extend(remedy.rows)
     missed_by = group_by_key(
-        ((status, words.name_subjects_of_rows(found)), what)
+        ((status, words.name_subjects_of_rows(found, start=True)), what)
         for (status, what), found in rows.items()
     )
-    first = words.name_subjects_of_rows(next(iter(rows.values())), start=start) if rows else ""
-    clauses = (
+    entries = (
         words.decision_phrase(
-            f"missed.{status}",
-            whom=whom if place else first,
-            what=join_names_with_and(missed, words.language),
+            f"missed.{status}", whom=whom, what=comma_list(missed, words.language)
         )
-        for place, ((status, whom), missed) in enumerate(missed_by.items())
+        for (status, whom), missed in missed_by.items()
     )
-    return join_with_catalogue_separators(
-        clauses, words.language, "deciding.missed.and", "deciding.missed.and"
-    )
+    return join_phrases_for_table_cell(entries, words.language)
 
 
 def _unanswered_question_text(words: _DecisionWriter, decision: kinds.Unanswered) -> str:

@@ -5,7 +5,6 @@ decide.working: {en: "Assessing the choices…", ja: "選択肢を評価して�
 decide.recommended: {en: recommended, ja: 推奨}
 decide.recommended.now: {en: now recommended, ja: 現在の推奨}
 decide.source: {en: source, ja: 根拠}
-decide.current: {en: in the design, ja: 現在の設計}
 decide.made: {en: Decided, ja: 決定済み}
 decide.keep: {en: Keep, ja: この案で決定}
 decide.choose: {en: "Choose…", ja: "選択…"}

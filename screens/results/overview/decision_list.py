@@ -40,6 +40,7 @@ from screens.streamlit_support.language import current_language, ui_text
 
 OPEN, _ASKED_FOR = "decisions-open", "decision-asked-for"
 _MAX_FIELDS, _FIELD_WIDTH = 4, 260
+_COLUMN_WIDTHS = (3.4, 4.6, 3, 1.4)
 
 
 def show_decisions_button(advice: Advice) -> None:
@@ -66,10 +67,14 @@ def show_decisions(advice: Advice) -> None:
                 else text
                 for text in customer_decision_texts(advice, current_language())
             ]
+        if texts:
+            headings = ("option", "consequence", "order")
+            for column, key in zip(st.columns(_COLUMN_WIDTHS), headings, strict=False):
+                column.markdown(f"**{ui_text(f'deciding.column.{key}')}**")
+        else:
+            st.markdown(ui_text("deciding.none"))
         for text in texts:
             _show_decision(advice, text)
-        if not texts:
-            st.markdown(ui_text("deciding.none"))
         with st.container(horizontal=True, horizontal_alignment="right"):
             if proposed := choices_as_proposed(advice):
                 label = ui_text("screens.decide.keep-all")
@@ -111,21 +116,19 @@ def _show_decision(advice: Advice, text: DecisionText) -> None:
 
 def _show_choice(advice: Advice, text: DecisionText, worded: ChoiceText) -> None:
     numbered, choice = text.numbered, worded.choice
-    name, effect, button = st.columns([4, 6, 1.3], vertical_alignment="center")
-    is_advised = choice.is_recommended and text.agreement is not Agreement.ACCEPTABLE
-    marks = (
-        ("recommended.now" if text.agreement is Agreement.REVISED else "recommended", is_advised),
-        ("current", choice.is_current),
-    )
-    said = " ".join(
-        badge(ui_text(f"screens.decide.{mark}"), "gray") for mark, holds in marks if holds
-    )
-    name.markdown(f"{prose(worded.label)} {said}")
+    name, consequence, order, button = st.columns(_COLUMN_WIDTHS, vertical_alignment="center")
+    is_advised = text.is_advised(worded)
+    mark = "recommended.now" if text.agreement is Agreement.REVISED else "recommended"
+    advised = badge(ui_text(f"screens.decide.{mark}"), "gray") if is_advised else ""
+    name.markdown(f"{prose(worded.label)} {advised}")
     reason = ""
     if is_advised and worded.record:
         source = record_link(worded.record.id, ui_text("screens.decide.source"))
         reason = f"{prose(worded.reason)} ({source}) "
-    effect.markdown(reason + prose(worded.effect))
+    consequence.markdown(reason + prose(worded.consequence))
+    order.markdown(
+        badge(ui_text("deciding.in-design"), "gray") if choice.is_current else prose(worded.order)
+    )
     key = f"choose-{numbered.id}-{choice.id}"
     if choice.asks:
         _show_fields(numbered, choice)
