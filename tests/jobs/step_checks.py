@@ -12,12 +12,11 @@ from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.locality import stated_design
 from knowledge.briefing.failures.remaining_risks import is_survived
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.proposals.as_built import built_platforms
-from knowledge.search.proposals.variants import proposal_of, recommended
+from knowledge.search.proposals.variants import proposal_of, recommended, stated_design
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.catalogue import phrase

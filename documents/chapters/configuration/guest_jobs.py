@@ -44,7 +44,7 @@ def _interval_text(context: Context, interval_s: int, origin: Origin) -> str:
 
 def _cited_reason(context: Context, record_id: str) -> str:
     record = guidance()[record_id]
-    minutes = record.values.get("default_s", 0) // MINUTE_S
+    minutes = int(record.values.get("default_s", 0)) // MINUTE_S
     return context.with_citations(
         context.text(f"settings.why.{record_id}", minutes=minutes), record
     )

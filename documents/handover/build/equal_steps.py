@@ -10,7 +10,7 @@ from documents.handover.build.scope import Values
 from documents.handover.build.sequence import Entry
 from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import group_by_key
-from knowledge.advice import Noted
+from knowledge.advice import Noted, Reason
 from knowledge.text.explanation import noted_texts
 from knowledge.verdicts import FIRM
 
@@ -33,7 +33,7 @@ def tasks_by_text(entry: Entry) -> Mapping[str, Sequence[Noted]]:
     if entry.text:
         return {entry.text: entry.tasks}
     context = entry.cluster.context
-    reasons = ChainMap(entry.cluster.advice.reasons, context.advice.reasons)  # type: ignore[arg-type]  # never written to
+    reasons: Mapping[str, Reason] = ChainMap(entry.cluster.advice.reasons, context.advice.reasons)  # type: ignore[arg-type]  # never written to
     return noted_texts(entry.tasks, context.language, reasons)
 
 

@@ -27,7 +27,6 @@ from knowledge.briefing.choices.locality import (
     advice_before_choice,
     holding,
     replaced_proposals,
-    stated_design,
 )
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choices
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
@@ -46,7 +45,7 @@ from knowledge.search.proposals.decided.holding import (
     proposals_of,
 )
 from knowledge.search.proposals.one_host import SHARED_SWITCH
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import recommended, stated_design
 from knowledge.search.trials import is_small_design
 from knowledge.tables.choices import trades_by_topic
 

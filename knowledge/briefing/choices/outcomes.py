@@ -13,7 +13,6 @@ from knowledge.briefing.choices.locality import (
     advice_before_choice,
     advice_on_changed_design,
     sites_with_other_platform,
-    stated_design,
     with_existing_clusters_kept,
     with_other_platforms_kept,
     with_protection_kept,
@@ -31,6 +30,7 @@ from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row, usual_cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import lasting
+from knowledge.search.proposals.variants import stated_design
 from knowledge.search.taking_cures import (
     advice_after_cure,
     advice_after_curing_changes,

@@ -352,7 +352,7 @@ a restore waits for its provider:
   rows: [APP site-loss rto not-met]
   sound: {A: {offsite: {restore_mb_s: 2000}}}
 a restore without a throughput:
-  design: {A: {volume_gb: 99000, offsite: {backup: yes, backup_hours: 24, lead_hours: 1}}, APP: *restored}
+  design: {A: {volume_gb: 99000, offsite: {backup: yes, new_store: none, backup_hours: 24, lead_hours: 1}}, APP: *restored}
   rows: [APP site-loss rto unknown]
   sound: {A: {offsite: {restore_mb_s: 2000}}}
 Azure waits for a restore of unknown length:

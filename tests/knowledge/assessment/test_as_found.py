@@ -122,7 +122,8 @@ def test_no_hosts_are_ordered_from_a_list_without_memory():
 @pytest.mark.sweep
 def test_a_list_without_processors_is_unknown():
     result = judged("VM,OS,RAM (GB),Disk (GB)\nA,Win2022,16,100\nB,Win2022,16,100")
-    assert (result.status, result.assessment.order_items) == ("unknown", ())
+    assert result.status == "unknown"
+    assert [item.kind for item in result.assessment.order_items] == ["backup-capacity"]
     without_disks = judged("VM,OS,vCPU,RAM (GB)\nA,Win2022,2,16\nB,Win2022,2,16").assessment
     assert "disk" in [skipped.check for skipped in without_disks.unchecked]
     assert judged("VM,OS,vCPU,RAM,Disk\nA,Win2022,2,16,100\nB,Win2022,2,16,100").status == "met"

@@ -429,7 +429,9 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
                 )
         if part.kind in (PartKind.SMALL_SERVER, PartKind.WITNESS_NAS):
             continue  # the vote is that of the share, which is a part of its own
-        if "witness" not in (part.kind, part.of):
+        if part.kind is PartKind.BACKUP and not part.workloads:
+            assert after.status == "met", "no requirement relies on this copy"
+        elif "witness" not in (part.kind, part.of):
             assert after.status == "not-met", part
         elif result.blueprint.clusters["A-1"].hosts % 2 == 0:  # else it has no vote
             assert {event for event, _ in missed(after)} == {"site-loss"}, part

@@ -117,7 +117,10 @@ def test_the_loss_is_unknown_while_the_interval_of_a_provider_is_not_stated():
 
 @pytest.mark.sweep
 def test_the_loss_is_unknown_while_the_age_of_the_backup_of_a_provider_is_not_stated():
-    changes = {"A": {"offsite": {"backup_hours": None}}, "ERP": {"disaster": {"loss": "1 d"}}}
+    changes = {
+        "A": {"offsite": {"backup_hours": None, "new_store": "none"}},
+        "ERP": {"disaster": {"loss": "1 d"}},
+    }
     assert loss_row(assess_file("provider-loss-backup", changes)).status == "unknown"
 
 
