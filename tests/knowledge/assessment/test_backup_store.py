@@ -303,6 +303,11 @@ def test_without_a_limit_the_state_of_the_store_changes_nothing(seed):
         return assessment.rows, assessment.order_items, assessment.blueprint.infrastructure
 
     design = random_systems(seed)
+    # An off-site backup counts as existing together with the store, so it is existing in both.
+    existing = {"offsite.new_store": "none"}
+    design = replace(
+        design, sites=tuple(entity(own.name, own.answers | existing) for own in design.sites)
+    )
     owned = tuple(entity(site.name, site.answers | OWNED) for site in design.sites)
     assert result(design) == result(replace(design, sites=owned))
     assert stores(advise(design, AS_OF)) == {}

@@ -223,3 +223,8 @@ def test_the_diagram_has_the_interval_and_a_place_that_cannot_be_had_is_named():
     text = report(assess(estate(site=site, disaster=targets)))
     assert "Backup<br/>every 12 h" in text
     assert "none can be reached" in text
+
+
+def test_no_restore_faster_than_ten_gigabits_is_proposed():
+    design = estate(site={"offsite": {"lead_hours": 1}}, disaster={"outage": "3 h"})
+    assert row_of(assess(design), "rto").status == "unknown"

@@ -28,6 +28,7 @@ from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, Ownership, Place, place_of_site
 from knowledge.estate.capacity.backup_store import (
     BITS,
+    PORTS,
     PROPOSAL,
     backup_copy_mbps,
     restore_rate_with_margin,
@@ -228,8 +229,9 @@ def _with_restore_figures(
     if copy.lead_s is None:
         return copy
     needed = offsite_restore_throughput_needed(blueprint, site, copy.lead_s) or 0
-    if answers[THROUGHPUT].value in BLANKS:
-        rate = restore_rate_with_margin(needed)
+    rate = restore_rate_with_margin(needed)
+    # Only a test shows whether a restore can be faster than one port of 10 Gbps.
+    if answers[THROUGHPUT].value in BLANKS and rate <= figure(PORTS, "fast_mb_s"):
         copy = replace(copy, restore_mb_s=rate, proposed=copy.proposed | {THROUGHPUT})
     return replace(copy, restore_mbps=needed * BITS)
 
