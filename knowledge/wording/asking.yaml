@@ -17,5 +17,5 @@ between: {en: "”, “", ja: "」「"}
 answer-unknown: {en: "“{question}” is not known", ja: "「{question}」が未回答または不明"}
 # Why an unanswered question needs no answer.
 needless-settled: {en: "No answer would change: {what}", ja: "回答しても変わらない決定事項: {what}"}
-needless-verdicts: {en: "An answer would change verdicts but not the choice: {what}", ja: "回答によって判定だけが変わり、採用する選択肢は変わらない決定事項: {what}"}
+needless-verdicts: {en: "An answer would change ratings but not the choice: {what}", ja: "回答によって判定だけが変わり、採用する選択肢は変わらない決定事項: {what}"}
 needless-notes: {en: An answer would change only findings and tasks, ja: 指摘事項と作業項目だけに影響}

@@ -12,7 +12,7 @@ column.from: {en: "From", ja: "複製元"}
 column.to: {en: "To", ja: "複製先"}
 column.changes: {en: "Changes per day", ja: "1 日の変更量"}
 column.bandwidth: {en: "Bandwidth needed", ja: "必要な帯域幅"}
-column.first-copy: {en: "Time for the first copy", ja: "初回の複製の所要時間"}
+column.first-copy: {en: "Initial replication", ja: "初期レプリケーションの時間"}
 column.edition: {en: "Edition", ja: "エディション"}
 column.peak: {en: "Windows Server VMs per host", ja: "ホストあたりの最大台数"}
 column.product: {en: "Core licences", ja: "コア ライセンス数"}
@@ -32,7 +32,7 @@ space.images: {en: "for the memory files of saved VMs", ja: "状態保存用の�
 space.merging: {en: "for merging the largest checkpoint ({days} days of changes)", ja: "最大のチェックポイントの結合 ({days} 日分の変更量)"}
 space.logs: {en: "for the logs of Hyper-V Replica ({days} days of changes)", ja: "Hyper-V レプリカのログ ({days} 日分の変更量)"}
 space.points: {en: "for the recovery points of replicas", ja: "レプリカの回復ポイント"}
-space.rate: {en: "Where the daily change is not stated, {percent} % of the disks is assumed.", ja: "変更量の提示がない場合は、1 日あたりディスクの {percent} % と仮定する。"}
+space.rate: {en: "Where the daily change is not specified, {percent} % of the disks is assumed.", ja: "変更量の指定がない場合は、1 日あたりディスクの {percent} % と仮定する。"}
 space.units: {en: "GB are binary, as in Windows; TB are decimal, as on drives.", ja: "GB は Windows の表示 (2 進)、TB はドライブの表記 (10 進) による。"}
 space.pool: {en: "The {count} drives of {size} hold {raw} TB, of which {usable} TB are usable after resiliency ({resiliency}) and a reserve for repairs.", ja: "{size} のドライブ {count} 台の物理容量は {raw} TB で、冗長化 ({resiliency}) と修復用の予約領域を除いた実効容量は {usable} TB である。"}
 space.pool.at: {en: "For {whom}, {count} drives of {size} hold {raw} TB, of which {usable} TB are usable after resiliency ({resiliency}) and a reserve for repairs.", ja: "{whom}では、{size} のドライブ {count} 台の物理容量が {raw} TB で、冗長化 ({resiliency}) と修復用の予約領域を除いた実効容量は {usable} TB である。"}
@@ -40,7 +40,7 @@ space.ordered: {en: "Storage that is ordered by capacity is rounded up to whole 
 space.ordered.reserve: {en: "Storage that is ordered by capacity includes a reserve of {n} % and is rounded up to whole TB.", ja: "容量で調達するストレージは、{n} % の予備が残るようにし、TB 単位に切り上げる。"}
 space.offsite: {en: "The off-site capacity is that of the protected virtual disks alone, at their full size.", ja: "遠隔地に確保する容量は、保護対象の仮想ディスクの最大サイズの合計とする。"}
 lines: {en: "Bandwidth for replication", ja: "複製に必要な帯域幅"}
-lines.about: {en: "Each line in the table {table} has to send the changes of a day within the hours in which they occur. The planned growth is added, but at least {least} %.", ja: "複製に必要な帯域幅を表 {table} に示す。1 日の変更量を変更のある時間帯のうちに転送できる帯域幅に、計画上の増加率 (最低 {least} %) を加える。"}
+lines.about: {en: "Each WAN link in the table {table} has to send the changes of a day within the hours in which they occur. The planned growth is added, but at least {least} %.", ja: "複製に必要な帯域幅を表 {table} に示す。1 日の変更量を変更のある時間帯のうちに転送できる帯域幅に、計画上の増加率 (最低 {least} %) を加える。"}
 lines.backup: {en: "The bandwidth includes the off-site backup, which is sent compressed, and covers its restore where an RTO relies on that.", ja: "帯域幅には、圧縮して転送する遠隔地バックアップの分も加える。RTO がその復元に依存する場合は、復元に必要な帯域幅も確保する。"}
 lines.compression: {en: "No saving by compression is counted for replicas.", ja: "レプリケーションでは、圧縮による削減は見込まない。"}
 licences: {en: "Licences", ja: "ライセンス"}
@@ -48,18 +48,18 @@ windows: {en: "Windows Server licences", ja: "Windows Server のライセンス"
 windows.about: {en: "The table {table} counts the licences of **Windows Server** as hosts × cores.", ja: "**Windows Server** のライセンス数 (ホスト台数 × コア数) を表 {table} に示す。"}
 windows.sets: {en: "Standard needs one such set for every {guests} VMs on a host, which is the third factor.", ja: "Standard では、ホスト上の仮想マシン {guests} 台ごとに 1 セットが必要なため、セット数も掛ける。"}
 windows.peak: {en: "The number of VMs is the most that one host may come to run, replicas included.", ja: "最大台数は、1 台のホストで稼働しうる Windows Server の仮想マシンの数で、レプリカを含む。"}
-edition.stated: {en: "{edition}, as stated", ja: "{edition} (指定による)"}
+edition.stated: {en: "{edition}, as specified", ja: "{edition} (指定による)"}
 edition.compare-owned: {en: "{edition}", ja: "{edition}"}
 edition.feature.s2d: {en: "{edition} (required for S2D)", ja: "{edition} (S2D に必要)"}
 edition.feature.guest-s2d: {en: "{edition}, which S2D in guests needs", ja: "{edition} (ゲスト内の S2D に必要)"}
 edition.feature.storage-replica: {en: "{edition}, which Storage Replica needs", ja: "{edition} (記憶域レプリカに必要)"}
 edition.feature.gpu: {en: "{edition}, which GPUs in a cluster need", ja: "{edition} (クラスターでの GPU の使用に必要)"}
 edition.list-prices: {en: "{edition} (cheaper at list prices)", ja: "{edition} (定価での比較による)"}
-edition.own-prices: {en: "{edition} (cheaper at the prices given)", ja: "{edition} (提示された単価での比較による)"}
+edition.own-prices: {en: "{edition} (cheaper at the prices given)", ja: "{edition} (指定された単価での比較による)"}
 sql: {en: "SQL Server licences", ja: "SQL Server のライセンス"}
 sql.about: {en: "The table {table} counts the licences of **SQL Server** without Software Assurance.", ja: "**SQL Server** のライセンス数 (ソフトウェア アシュアランスなし) を表 {table} に示す。"}
 sql.about.assurance: {en: "The table {table} counts the licences of **SQL Server** with Software Assurance.", ja: "**SQL Server** のライセンス数 (ソフトウェア アシュアランス付き) を表 {table} に示す。"}
 terms: {en: "The count rests on these terms:", ja: "算定に用いた条件は、次のとおりである。"}
 sql.machines: {en: "{vms} × {cores} cores", ja: "{vms} × {cores} コア"}
 sql.hosts: {en: "All cores of the hosts that may run SQL Server", ja: "SQL Server が稼働しうるホストの全コア"}
-sql.every-host: {en: "Each VM and copy, on every host that may run it", ja: "各仮想マシン (待機系を含む) を、稼働しうるホストごとに計上"}
+sql.every-host: {en: "Each VM and replica, on every host that may run it", ja: "各仮想マシン (待機系を含む) を、稼働しうるホストごとに計上"}

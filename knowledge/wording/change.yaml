@@ -14,10 +14,10 @@ whole: {en: Whole design, ja: 設計全体}
 method.host-loss: {en: protection within the site, ja: サイト内の保護}
 method.site-loss: {en: protection against a disaster, ja: 災害対策}
 left-out: {en: not in the design, ja: 設計の対象外}
-with-loss: {en: "{way}; data lost: {loss}", ja: "{way} (データ損失: {loss})"}
+with-loss: {en: "{way}; data loss: {loss}", ja: "{way} (データ損失: {loss})"}
 hosts: {en: Hosts, ja: ホストの台数}
 item: {en: Item, ja: 品目}
 risk.applies: {en: "yes: {who}", ja: "あり ({who})"}
 risk.still-stops: {en: "this failure still stops VMs: {who}", ja: "変更後も同じ障害で仮想マシンが停止 ({who})"}
 risk.none: {en: "no", ja: なし}
-conditions: {en: "The verdict would depend on: {what}.", ja: "変更後の判定の前提: {what}。"}
+conditions: {en: "The result would depend on: {what}.", ja: "変更後の判定の前提: {what}。"}

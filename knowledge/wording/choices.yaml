@@ -17,7 +17,7 @@ merit.s2d_has_ports_beside_the_switch: {en: "S2D sends every write over the netw
 merit.three_way_mirror_is_recommended_for_machines: {en: "Mirroring is the fastest kind of resiliency, which suits VMs. Adding hosts never lets it survive more than two failed hosts at a time.", ja: "ミラーは最も高速な方式であり、仮想マシンに適する。ホストを増やしても、同時に耐えられる停止は最大で 2 台である。"}
 merit.nested_mirror_is_recommended_on_two_servers: {en: "The volumes stay online even if one of the two hosts and a drive in the other fail together.", ja: "2 台のホストの一方と、もう一方のドライブが同時に故障しても、ボリュームは停止しない。"}
 merit.vhd_set_can_be_resized_and_backed_up: {en: "A VHD Set can be resized while in use and included in checkpoints.", ja: "VHD セットは稼働中にサイズを変更でき、チェックポイントの対象にもできる。"}
-merit.host_cluster_meets_the_need: {en: "VMs at this site have to outlast the failure of a host. In a cluster, they fail over to another host automatically.", ja: "このサイトには、ホストの障害後も稼働を続ける必要のある仮想マシンがある。クラスターであれば、別のホストへ自動でフェールオーバーする。"}
+merit.host_cluster_meets_the_need: {en: "VMs at this site have to survive a host failure. In a cluster, they fail over to another host automatically.", ja: "このサイトには、ホストの障害後も稼働を続ける必要のある仮想マシンがある。クラスターであれば、別のホストへ自動でフェールオーバーする。"}
 
 # Why an option is taken where no rule speaks for it, by decision and option.
 default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating system hangs.", ja: "ゲスト OS が応答しなくなると、クラスターが仮想マシンを再起動する。"}
@@ -47,37 +47,37 @@ objection.replica_needs_a_broker_at_a_clustered_site: {en: "A cluster cannot rec
 objection.two_way_mirror_is_for_two_servers: {en: "It would survive only one failure at a time, where a three-way mirror survives two.", ja: "3 方向ミラーは同時に 2 件の障害に耐えるが、この案では 1 件までしか耐えられない。"}
 objection.standalone_hosts_leave_a_need_unmet: {en: "Unless the VMs were protected in another way, some would stay down after a host failure: only a cluster restarts them.", ja: "保護方式を変更しない限り、ホストの障害時に復旧しない仮想マシンがある。自動の再起動にはクラスターが必要である。"}
 objection.standalone_hosts_are_what_is_left_of_a_cluster: {en: "It lacks the cluster that moves the VMs of a failed host to another one automatically.", ja: "障害が起きたホストの仮想マシンを、別のホストへ自動で移す仕組みがない。"}
-objection.host_cluster_has_no_storage_that_it_could_share: {en: "These hosts have no shared storage that a cluster could use. Every host of a cluster has to reach the same storage. Other vendors' virtual SANs and disk mirrors are not proposed; a virtual SAN can be stated.", ja: "このホストには、クラスターで使用できる共有ストレージがない。クラスターでは、全ホストが同じストレージに接続する必要がある。他社製の仮想 SAN やディスク ミラーは提案しない。仮想 SAN は、指定があれば判定する。"}
+objection.host_cluster_has_no_storage_that_it_could_share: {en: "These hosts have no shared storage that a cluster could use. Every host of a cluster has to reach the same storage. Other vendors' virtual SANs and disk mirrors are not proposed; a virtual SAN can be specified.", ja: "このホストには、クラスターで使用できる共有ストレージがない。クラスターでは、全ホストが同じストレージに接続する必要がある。他社製の仮想 SAN やディスク ミラーは提案しない。仮想 SAN は、指定があれば判定する。"}
 objection.replica_within_one_cluster_gains_nothing: {en: "No other site is named for these VMs, so the replica would be in the same cluster, which restarts them anyway.", ja: "複製先のサイトを指定していないため、同じクラスター内の複製になり、クラスターによる再起動と役割が重複する。"}
-objection.replica_has_no_frequency_that_loses_little_enough: {en: "Even its shortest interval is too long for the tolerated data loss. A failover can lose the changes of up to one interval.", ja: "最短の間隔でも、RPO に収まらない。フェールオーバーでは、最大で複製間隔 1 回分の変更が失われる。"}
+objection.replica_has_no_frequency_that_loses_little_enough: {en: "Even its shortest interval is too long for the RPO. A failover can lose the changes of up to one interval.", ja: "最短の間隔でも、RPO に収まらない。フェールオーバーでは、最大で複製間隔 1 回分の変更が失われる。"}
 objection.two_nodes_need_a_witness: {en: "Without a witness, a cluster of two hosts may not survive the failure of one.", ja: "ホスト 2 台のクラスターは、クォーラム監視がないと、1 台の障害で停止することがある。"}
 objection.guest_cluster_on_one_host_is_for_tests: {en: "The site has only one host. In production, the nodes of a guest cluster belong on different hosts.", ja: "このサイトのホストは 1 台だけである。本番環境では、ゲスト クラスターのノードを別々のホストに配置する。"}
 objection.exchange-replica-not-supported: {en: "Starting a replica returns the server to an earlier state, as a snapshot does, so we treat it as not supported. Microsoft does not support snapshots of Exchange VMs.", ja: "レプリカを起動すると、スナップショットと同様にサーバーが過去の状態に戻るため、本書ではサポート対象外として扱う。Microsoft は、Exchange の仮想マシンのスナップショットをサポートしていない。"}
 objection.disk-witness-not-with-s2d: {en: "It is not supported with Storage Spaces Direct, which this cluster uses.", ja: "このクラスターで使用する S2D では、サポート対象外である。"}
-objection.disk-witness-lies-at-one-place: {en: "Its disk would stand in one of the two locations and be lost with it. This assumes storage that is not writable at both.", ja: "この案では、ディスクが 2 か所の一方に置かれ、その場所とともに失われる。両方の場所から書き込めるストレージは想定していない。"}
-objection.storage-replica-joins-like-with-like: {en: "Only one of the two sites has a cluster, and Storage Replica copies between two clusters or two standalone servers. Storage Replica inside the guests is not considered.", ja: "記憶域レプリカはクラスター同士またはスタンドアロン サーバー同士で使用するが、本設計でクラスターがあるのは一方のサイトだけである。ゲスト内の記憶域レプリカは想定していない。"}
+objection.disk-witness-lies-at-one-place: {en: "Its disk would be in one of the two locations and be lost with it. This assumes storage that is not writable at both.", ja: "この案では、ディスクが 2 か所の一方に置かれ、その場所とともに失われる。両方の場所から書き込めるストレージは想定していない。"}
+objection.storage-replica-joins-like-with-like: {en: "Only one of the two sites has a cluster, and Storage Replica works between two clusters or two standalone servers. Storage Replica inside the guests is not considered.", ja: "記憶域レプリカはクラスター同士またはスタンドアロン サーバー同士で使用するが、本設計でクラスターがあるのは一方のサイトだけである。ゲスト内の記憶域レプリカは想定していない。"}
 objection.site-loss-needs-a-copy-elsewhere.hyper-v-replica: {en: "This design names no second site. A replica covers the loss of a site only if it is kept at another one.", ja: "本設計には複製先のサイトがない。レプリカでサイトの被災に備えるには、別のサイトに置く必要がある。"}
-objection.own-copies-before-copied-storage: {en: "SQL Server already copies these databases; copying their volumes too would add a second method to monitor and fail over.", ja: "データベースは SQL Server が複製するため、ボリュームも複製すると、監視と切り替えの手順が二重になる。"}
+objection.own-copies-before-copied-storage: {en: "SQL Server already replicates these databases; replicating their volumes too would add a second method to monitor and fail over.", ja: "データベースは SQL Server が複製するため、ボリュームも複製すると、監視と切り替えの手順が二重になる。"}
 objection.guest-cluster-needs-shared-storage: {en: "These hosts and guests can use none of the available kinds of shared storage. Nodes that share data need storage that all of them can access.", ja: "このホストとゲストの組み合わせで使用できる共有ストレージがない。データを共有するノードには、全ノードから接続できるストレージが必要である。"}
 
 # What an option would not achieve, by the requirement that it misses.
-misses.host: {en: "It would not bring the service back when a host fails, although that is required.", ja: "ホストの障害時にサービスを再開できず、要件を満たさない。"}
-misses.site: {en: "It would not bring the service back when the site is lost, although that is required.", ja: "サイトの被災時にサービスを再開できず、要件を満たさない。"}
-misses.guest-system: {en: "It would not bring the service back when a guest OS fails, although that is required.", ja: "ゲスト OS の障害時にサービスを再開できず、要件を満たさない。"}
+misses.host: {en: "It would not recover the service when a host fails, although that is required.", ja: "ホストの障害時にサービスを再開できず、要件を満たさない。"}
+misses.site: {en: "It would not recover the service when the site is lost, although that is required.", ja: "サイトの被災時にサービスを再開できず、要件を満たさない。"}
+misses.guest-system: {en: "It would not recover the service when a guest OS fails, although that is required.", ja: "ゲスト OS の障害時にサービスを再開できず、要件を満たさない。"}
 misses.service: {en: "It would not notice that the application has failed, although that is required.", ja: "アプリケーションの障害を検知できず、要件を満たさない。"}
 misses.maintenance: {en: "It would not keep the service running during host maintenance, although that is required.", ja: "ホストの保守中にサービスを継続できず、要件を満たさない。"}
-misses.tolerated-outage: {en: "Its outage would be longer than is tolerated.", ja: "この案の停止時間は、許容範囲を超える。"}
-misses.disaster-outage: {en: "Its outage after a disaster would be longer than is tolerated.", ja: "この案の被災時の停止時間は、許容範囲を超える。"}
-misses.tolerated-loss: {en: "It could lose more data than is tolerated.", ja: "この案では、許容できる量を超えるデータを失うおそれがある。"}
-misses.disaster-loss: {en: "In a disaster it could lose more data than is tolerated.", ja: "この案では、被災時に許容できる量を超えるデータを失うおそれがある。"}
+misses.tolerated-outage: {en: "It would exceed the RTO.", ja: "この案の停止時間は、RTO を超える。"}
+misses.disaster-outage: {en: "It would exceed the RTO for a disaster.", ja: "この案の被災時の停止時間は、RTO を超える。"}
+misses.tolerated-loss: {en: "It could exceed the RPO.", ja: "この案では、RPO を超えるデータを失うおそれがある。"}
+misses.disaster-loss: {en: "It could exceed the RPO for a disaster.", ja: "この案では、被災時に RPO を超えるデータを失うおそれがある。"}
 misses.replication-encryption: {en: "It would not encrypt the replication traffic.", ja: "この案では、レプリケーションの通信が暗号化されない。"}
-misses.data-outside: {en: "It would not copy the data kept outside the virtual disks.", ja: "この案では、仮想ハード ディスク以外に置いたデータが複製されない。"}
-misses.shared-data: {en: "It would not copy the data on the shared disks.", ja: "この案では、共有ディスクのデータが複製されない。"}
+misses.data-outside: {en: "It would not replicate the data kept outside the virtual disks.", ja: "この案では、仮想ハード ディスク以外に置いたデータが複製されない。"}
+misses.shared-data: {en: "It would not replicate the data on the shared disks.", ja: "この案では、共有ディスクのデータが複製されない。"}
 misses.recovery-points: {en: "It would not provide the required earlier recovery points.", ja: "この案では、必要な過去の時点に復元できない。"}
 misses.third-place: {en: "It would not provide the copy at a third site.", ja: "この案では、3 つ目の拠点に複製できない。"}
 misses.cluster-access: {en: "Administrators could not reach the cluster.", ja: "この案では、管理者がクラスターに接続できない。"}
 misses.network-path: {en: "No network would carry this traffic.", ja: "この案では、この通信に使用するネットワークがない。"}
-misses.deployment: {en: "It does not fit the stated deployment.", ja: "この案は、指定された導入構成に合わない。"}
+misses.deployment: {en: "It does not fit the specified deployment.", ja: "この案は、指定された導入構成に合わない。"}
 
 # What an option costs where no rule objects to it, by decision and option; a further part names the winner it is true for.
 drawback.platform.standalone: {en: The VMs of a failed host would then stay down until somebody acts., ja: この案では、障害が起きたホストの仮想マシンは、担当者が対応するまで停止したままになる。}
@@ -92,32 +92,32 @@ drawback.guest_layer.guest-cluster: {en: It adds a cluster with shared disks ins
 drawback.host_layer.restart-only.restart-and-live-migration: {en: Every planned move would pause the VM., ja: この案では、保守で移動するたびに仮想マシンが一時停止する。}
 drawback.host_layer.restart-alone: {en: Every planned move would need a shutdown., ja: この案では、保守で移動するたびにシャットダウンが必要になる。}
 drawback.host_layer.nothing: {en: A VM would stay off until its host is repaired., ja: この案では、ホストが復旧するまで仮想マシンが停止したままになる。}
-drawback.second_copy.hyper-v-replica: {en: Its copy lags by an interval and is off until an operator starts it., ja: この案では、複製間隔の分だけデータが遅れ、担当者がレプリカを起動する必要もある。}
+drawback.second_copy.hyper-v-replica: {en: "The replica lags by an interval, and failover is manual.", ja: この案では、複製間隔の分だけデータが遅れ、フェールオーバーも手動になる。}
 drawback.second_copy.storage-replica: {en: "It needs log volumes at both sites and fails over whole volumes, not single VMs.", ja: この案では、両サイトにログ用ボリュームが必要で、切り替えも仮想マシン単位ではなくボリューム単位になる。}
 drawback.second_copy.array-replication: {en: It ties both sites to matching arrays and fails over whole volumes., ja: この案では、両サイトで同種のストレージ装置を維持する必要があり、切り替えもボリューム単位になる。}
-drawback.second_copy.log-shipping: {en: It covers the databases only and needs a manual switch to a second SQL Server., ja: この案では、複製の対象がデータベースに限られ、2 台目の SQL Server への切り替えも手動になる。}
+drawback.second_copy.log-shipping: {en: It covers the databases only and needs a manual failover to a second SQL Server., ja: この案では、複製の対象がデータベースに限られ、2 台目の SQL Server への切り替えも手動になる。}
 drawback.second_copy.log-shipping.application: {en: "It sends changes only when its jobs run, so more data can be lost.", ja: "この案では、ジョブの実行時にしか変更が転送されないため、失われるデータが多くなる。"}
 drawback.second_copy.dfs-replication: {en: "It covers the files only, with no bound on the delay.", ja: この案では、複製の対象がファイルに限られ、遅延の上限も決められない。}
-drawback.second_copy.application: {en: "Its second server has to run, and be maintained, in the place of the copy.", ja: "この案では、複製先でもサーバーを常時稼働させて保守する必要がある。"}
+drawback.second_copy.application: {en: "Its second server has to run, and be maintained, at the replica site.", ja: "この案では、複製先でもサーバーを常時稼働させて保守する必要がある。"}
 drawback.second_copy.stretched-cluster.application: {en: "The VM would first have to restart in the other location, while a second server is already running there.", ja: "この案では、もう一方の場所で仮想マシンが再起動するまで、サービスが停止する。"}
-drawback.second_copy.nothing: {en: "No copy would then exist outside these hosts.", ja: "この案では、現在のホストの外に複製が残らない。"}
+drawback.second_copy.nothing: {en: "No replica would then exist outside these hosts.", ja: "この案では、現在のホストの外にレプリカが残らない。"}
 drawback.guest_layer.nothing: {en: "The service would stop whenever its only VM does.", ja: "この案では、1 台の仮想マシンが停止するだけでサービスも停止する。"}
 drawback.disk_format.vhd.vhdx: {en: "It is needed only for VMs that may move to a host older than Windows Server 2012.", ja: "VHD が必要になるのは、Windows Server 2012 より前のホストへ移す可能性がある場合だけである。"}
 drawback.monitoring.heartbeat-and-services: {en: "It has to be set up for each service in each guest, and no requirement depends on it.", ja: "ゲストごと、サービスごとの設定が必要になるが、これを前提とする要件はない。"}
-drawback.replica_authentication.certificate.kerberos: {en: "Certificates would have to be issued and renewed for every host, and no requirement asks for encryption.", ja: "全ホストで証明書の発行と更新が必要になるが、暗号化の要件は提示されていない。"}
+drawback.replica_authentication.certificate.kerberos: {en: "Certificates would have to be issued and renewed for every host, and no requirement asks for encryption.", ja: "全ホストで証明書の発行と更新が必要になるが、暗号化の要件は指定されていない。"}
 drawback.replica_interval.15-minutes.5-minutes: {en: "It could lose three times as much data.", ja: "この案では、失われるデータが最大で 3 倍になる。"}
-drawback.replica_interval.30-seconds.5-minutes: {en: "The line would have to carry every peak at once, and no requirement calls for so small a loss.", ja: "変更が集中したときも回線が即座に転送する必要があるが、そこまで短い間隔を必要とする要件はない。"}
+drawback.replica_interval.30-seconds.5-minutes: {en: "The WAN link would have to carry every peak at once, and no requirement calls for so small a loss.", ja: "変更が集中したときも回線が即座に転送する必要があるが、そこまで短い間隔を必要とする要件はない。"}
 drawback.placement.pinned: {en: "Somebody would have to keep each VM on its host by hand.", ja: "この案では、仮想マシンの配置を手作業で維持する必要がある。"}
 drawback.network_pattern.separate: {en: "It would take more network ports in every host.", ja: "この案では、各ホストに必要な NIC ポートが増える。"}
 drawback.network_pattern.converged.storage-apart: {en: "Cluster traffic would compete with the VMs for the same ports.", ja: "この案では、クラスターの通信が仮想マシンの通信と同じポートで競合する。"}
 drawback.pool_resiliency.two-way-mirror.nested-two-way-mirror: {en: "It needs half the drives, but a drive that fails while one host is down would stop the volumes.", ja: "ドライブは半分で済むが、一方のホストの停止中にドライブが故障すると、ボリュームが停止する。"}
 drawback.witness.disk.nothing: {en: "With this odd number of hosts, its vote would make the total even.", ja: "ホストの台数が奇数のため、クォーラム監視の票を加えると合計が偶数になる。"}
-merit.replica_every_30_seconds_leaves_a_margin_for_the_site: {en: "A failover may lose two intervals, which at 5 minutes would exceed the limit.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では許容値を超える。"}
-merit.the_shortest_frequency_comes_closest_for_the_site: {en: "Less than 5 minutes of data may be lost, and the shortest interval comes closest to that.", ja: "RPO が 5 分未満のため、最短の間隔とする。"}
-merit.replica_every_30_seconds_leaves_a_margin_for_the_host: {en: "A failover may lose two intervals, which at 5 minutes would exceed the limit.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では許容値を超える。"}
-merit.the_shortest_frequency_comes_closest_for_the_host: {en: "Less than 5 minutes of data may be lost, and the shortest interval comes closest to that.", ja: "RPO が 5 分未満のため、最短の間隔とする。"}
-merit.replica_every_30_seconds_serves_a_dependant_for_the_site: {en: "A system that keeps its data here tolerates less loss than two intervals of 5 minutes.", ja: "依存元のシステムの RPO が、5 分間隔の 2 回分より短い。"}
-merit.replica_every_30_seconds_serves_a_dependant_for_the_host: {en: "A system that keeps its data here tolerates less loss than two intervals of 5 minutes.", ja: "依存元のシステムの RPO が、5 分間隔の 2 回分より短い。"}
-objection.replica_loses_more_than_a_dependant_tolerates: {en: "A system that keeps its data here tolerates less loss than the shortest interval.", ja: "依存元のシステムの RPO が、最短の複製間隔より短い。"}
+merit.replica_every_30_seconds_leaves_a_margin_for_the_site: {en: "A failover may lose two intervals, which at 5 minutes would exceed the RPO.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では RPO を超える。"}
+merit.the_shortest_frequency_comes_closest_for_the_site: {en: "The RPO is under 5 minutes, and the shortest interval comes closest to that.", ja: "RPO が 5 分未満のため、最短の間隔とする。"}
+merit.replica_every_30_seconds_leaves_a_margin_for_the_host: {en: "A failover may lose two intervals, which at 5 minutes would exceed the RPO.", ja: "フェールオーバーでは 2 回分の変更を失うことがあり、5 分間隔では RPO を超える。"}
+merit.the_shortest_frequency_comes_closest_for_the_host: {en: "The RPO is under 5 minutes, and the shortest interval comes closest to that.", ja: "RPO が 5 分未満のため、最短の間隔とする。"}
+merit.replica_every_30_seconds_serves_a_dependant_for_the_site: {en: "A dependent system has an RPO below two intervals of 5 minutes.", ja: "依存元のシステムの RPO が、5 分間隔の 2 回分より短い。"}
+merit.replica_every_30_seconds_serves_a_dependant_for_the_host: {en: "A dependent system has an RPO below two intervals of 5 minutes.", ja: "依存元のシステムの RPO が、5 分間隔の 2 回分より短い。"}
+objection.replica_loses_more_than_a_dependant_tolerates: {en: "A dependent system has an RPO below the shortest interval.", ja: "依存元のシステムの RPO が、最短の複製間隔より短い。"}
 merit.four_copies_survive_a_room_and_a_host: {en: "Each location has two copies, so no data is lost with a location and one more host.", ja: "各場所に 2 つずつコピーを置くため、一方の場所とさらに 1 台のホストを失ってもデータは残る。"}
 objection.two_places_need_a_deciding_vote: {en: "The loss of one location could stop the cluster, because no vote from outside would be left.", ja: "外部の票がないため、一方の場所が停止するとクラスター全体が停止するおそれがある。"}

@@ -24,9 +24,9 @@ group.storage-software: {en: virtual SAN software, ja: 仮想 SAN ソフトウ�
 group.arbiter: {en: the arbiter of the storage, ja: ストレージのアービター}
 group.replication-software: {en: replication software, ja: 複製ソフトウェア}
 group.witness: {en: the witness, ja: クォーラム監視}
-group.lines: {en: lines, ja: 回線}
+group.lines: {en: WAN links, ja: 回線}
 group.backup-capacity: {en: the off-site backup, ja: 遠隔地バックアップ}
-group.backup-store: {en: "the backup store", ja: "バックアップ保管先"}
+group.backup-store: {en: "the backup repository", ja: "バックアップ保存先"}
 group.azure: {en: Azure, ja: Azure}
 group.new-machine: {en: new VMs, ja: 追加の仮想マシン}
 group.windows-licence: {en: Windows Server licences, ja: Windows Server ライセンス}
@@ -54,11 +54,11 @@ counts.chosen: {en: present design, ja: 現在の構成}
 counts.drawbacks: {en: "{status}; drawbacks: {what}", ja: "{status}。不利になる点: {what}"}
 counts.no-drawback: {en: "{status}; no worse in the failure drill, and no new warning", ja: "{status}。障害時の挙動は悪化せず、警告も増えない"}
 counts.worse: {en: "{failure} ({fate})", ja: "{failure} ({fate})"}
-counts.how: {en: "To take another number, state `{key}` for the site, or adopt it under Why, Architecture.", ja: "別の台数にするには、サイトの `{key}` を指定するか、画面の「理由」の「全体構成」で選択する。"}
+counts.how: {en: "To take another number, specify `{key}` for the site, or adopt it under Why, Architecture.", ja: "別の台数にするには、サイトの `{key}` を指定するか、画面の「理由」の「全体構成」で選択する。"}
 model.title: {en: Cheaper hosts than the signed model, ja: 署名済みの機種より安価なホスト}
 model.lead: {en: "The signed host model is kept while it can carry the load. Another model is cheaper. Cost of the whole order with it: {cost}.", ja: "署名済みのホスト機種は、負荷を収容できる限り維持する。より安価な機種に変えた場合の調達品全体の費用: {cost}。"}
 model.site: {en: Site, ja: サイト}
 model.kept: {en: Present design, ja: 現在の構成}
 model.cheaper: {en: Cheaper hosts, ja: より安価な構成}
-model.how: {en: "To take the cheaper hosts, state these answers for the sites:", ja: 安価な構成にするには、各サイトに次の値を指定する。}
+model.how: {en: "To take the cheaper hosts, specify these answers for the sites:", ja: 安価な構成にするには、各サイトに次の値を指定する。}
 model.take: {en: Take the cheaper hosts, ja: 安価な構成を採用}

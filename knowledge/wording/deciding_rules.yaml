@@ -8,8 +8,8 @@ system.none: {en: "{when}, no method protects {name}", ja: "{when}の{name}の�
 none-needed: {en: No requirement asks for one., ja: 保護を必要とする要件はない。}
 none-holds: {en: "It has to survive this failure, but the design has no method for it.", ja: この障害に耐える要件があるが、本設計には対応する方式がない。}
 slow-restart:
-  en: "With the host cluster alone, the outage is {span}, and the limit is {limit}."
-  ja: "ホスト クラスターだけでは停止時間が{span}となり、要件の{limit}以内を保証できない。"
+  en: "With the host cluster alone, the downtime is {span}, and the RTO is {limit}."
+  ja: "ホスト クラスターだけでは停止時間が{span}となり、RTO の{limit}を保証できない。"
 site.host-cluster: {en: "{name} has a host cluster", ja: "{name}のホスト構成: ホスト クラスター"}
 site.standalone: {en: "{name} has standalone hosts", ja: "{name}のホスト構成: スタンドアロン ホスト"}
 site.open: {en: "Whether {name} has a host cluster is still open", ja: "{name}のホスト構成: 未確定"}
@@ -18,16 +18,16 @@ site.proposed: {en: "This is part of the chosen architecture, which was compared
 architecture.only: {en: The answers leave no other architecture to compare., ja: 回答で構成が決まるため、比較する構成案はない。}
 architecture.rank: {en: "{reason}", ja: "この順位の理由: {reason}"}
 architecture.compared: {en: "{count} designs were compared", ja: "{count} つの構成案を比較"}
-origin.stated: {en: You stated this choice., ja: 回答で指定された方式である。}
-origin.stated.other: {en: "You stated this choice; the rules would choose: {method}.", ja: "回答で指定された方式である。指定がなければ、ルールは「{method}」を採用する。"}
+origin.stated: {en: You specified this choice., ja: 回答で指定された方式である。}
+origin.stated.other: {en: "You specified this choice; the rules would choose: {method}.", ja: "回答で指定された方式である。指定がなければ、ルールは「{method}」を採用する。"}
 origin.overridden: {en: It is an approved exception to the rules., ja: ルールの例外として承認された方式である。}
 origin.signed: {en: This is the signed proposal., ja: 署名済みの構成案である。}
 origin.adopted: {en: You took this proposal., ja: 提案の中から採用した構成案である。}
 not-required: {en: Need not survive it, ja: この障害に耐える要件なし}
 always: {en: in every design, ja: 設計によらず該当}
-limit: {en: "the limit is {limit}", ja: "要件は{limit}"}
-outage: {en: "Outage: {span} (our estimate).", ja: "停止時間の目安: {span}。"}
-loss: {en: "Data lost: {span} (our estimate).", ja: "データ損失の目安: {span}。"}
+limit: {en: "the target is {limit}", ja: "目標は{limit}"}
+outage: {en: "Downtime: {span} (our estimate).", ja: "停止時間の目安: {span}。"}
+loss: {en: "Data loss: {span} (our estimate).", ja: "データ損失の目安: {span}。"}
 against: {en: "Against: {what}", ja: "懸念点: {what}"}
 for: {en: "For: {what}", ja: "利点: {what}"}
 recovers: {en: "How it recovers: {what}", ja: "復旧の仕組み: {what}"}

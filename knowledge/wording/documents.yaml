@@ -15,7 +15,7 @@ hangs-on.others: {en: Other answers that would change the decision, ja: 決定�
 hangs-on.none: {en: None., ja: なし。}
 hangs-on.firm: {en: Decisions that no single answer would change, ja: 1 つの回答を変更しても変わらない決定事項}
 hangs-on.open: {en: Still open (see ask), ja: 未確定の決定事項 (ask で確認)}
-what-if.now: {en: "Verdict at present: {verdict}.", ja: "現在の判定: {verdict}。"}
+what-if.now: {en: "Result at present: {verdict}.", ja: "現在の判定: {verdict}。"}
 what-if.good: {en: No change is needed., ja: 変更は不要である。}
 what-if.all-good: {en: Every option is already possible., ja: すべての選択肢を採用できる。}
 what-if.found: {en: "{said}.", ja: "{said}。"}
@@ -75,7 +75,7 @@ sheet.kind.text: {en: free text, ja: 自由記述}
 sheet.kind.date: {en: a date (YYYY-MM-DD), ja: 日付 (YYYY-MM-DD)}
 sheet.kind.count: {en: "{least} to {most}", ja: "{least}～{most}"}
 sheet.kind.interval: {en: "a time such as 10 s, 5 min, 4 h", ja: "時間の長さ (例: 10 s、5 min、4 h)"}
-sheet.kind.duration: {en: "a time such as 0, 30 s, 5 min, 4 h, 1 d; no limit: `any`", ja: "時間の長さ (例: 0、30 s、5 min、4 h、1 d)、制限なしは `any`"}
+sheet.kind.duration: {en: "a time such as 0, 30 s, 5 min, 4 h, 1 d; no target: `any`", ja: "時間の長さ (例: 0、30 s、5 min、4 h、1 d)、制限なしは `any`"}
 sheet.kind.site: {en: name of a site, ja: サイトの名前}
 sheet.required: {en: must be answered, ja: 回答必須}
 sheet.default-for: {en: "depends on “{what}”", ja: "「{what}」による"}
@@ -103,7 +103,7 @@ ask.later-about: {en: These questions do not apply at present but would with oth
 ask.because: {en: "**{what}** ({who}) {reason}.", ja: "**{what}** ({who}) {reason}、現時点では質問しない。"}
 ask.not-asked: {en: Questions that need no answer, ja: 回答が不要な質問}
 ask.not-asked-about:
-  en: "{count} of {total} questions need no answer, because none would change the recommendation. Verdicts, findings and tasks may still change. Preferences and plans are not counted, because they can change the recommendation."
+  en: "{count} of {total} questions need no answer, because none would change the recommendation. Ratings, findings and tasks may still change. Preferences and plans are not counted, because they can change the recommendation."
   ja: "{total} 問中 {count} 問は、どう回答しても推奨内容が変わらないため、回答は不要である。ただし、判定、指摘事項、作業項目は変わることがある。希望と計画は推奨内容を変えることがあるため、この数に含まない。"
 ask.reason: {en: "{reason}. Questions: {what}.", ja: "{reason}。質問: {what}。"}
 ask.excluded: {en: Questions ruled out by other answers, ja: 回答済みの内容により対象外となる質問}

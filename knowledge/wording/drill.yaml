@@ -14,7 +14,7 @@ failure.storage: {en: The shared storage fails, ja: 共有ストレージの障�
 failure.storage-of-one-place: {en: "The storage of one location fails", ja: "一方の建物のストレージの障害"}
 failure.domain-controller: {en: A domain controller fails, ja: ドメイン コントローラー 1 台の障害}
 failure.isolation: {en: The site is cut off, ja: 回線障害によるサイトの孤立}
-failure.corruption: {en: Data is destroyed, ja: データの削除・破損・暗号化}
+failure.corruption: {en: Data corruption, ja: データ破損}
 failure.site: {en: The whole site is lost, ja: サイト全体の停止}
 
 at-site: {en: "{fate} (at {site})", ja: "{fate} ({site})"}
@@ -34,14 +34,14 @@ act.nobody: {en: none, ja: 対応不要}
 act.restore-backup: {en: provide hosts and restore the off-site backup, ja: ホストの用意と遠隔地バックアップからの復元}
 act.restore-to-new-host: {en: "provide a replacement host and restore the backup", ja: "代替ホストの用意とバックアップからの復元"}
 act.start-in-azure: {en: fail over to Azure, ja: Azure へのフェールオーバー}
-act.start-copies: {en: start the replicas, ja: レプリカの起動}
+act.start-copies: {en: fail over to the replicas, ja: レプリカへのフェールオーバー}
 act.force-array: {en: force the other storage system online, ja: もう一方のストレージ装置の強制オンライン}
-act.check-own-copies: {en: fail over to the standby servers, ja: 待機サーバーへの切り替え}
+act.check-own-copies: {en: fail over to the standby servers, ja: 待機サーバーへのフェールオーバー}
 act.force-guest-quorum: {en: force quorum in the clusters of the guests, ja: ゲストのクラスターでのクォーラムの強制}
 act.repair: {en: "repair the failed part, or restore from backup", ja: 障害箇所の復旧またはバックアップからの復元}
 act.restore-data: {en: restore the last clean backup, ja: 最後の正常なバックアップからの復元}
 act.rebuild: {en: rebuild what has no backup, ja: バックアップのないシステムの再構築}
-act.restore-line: {en: restore the line, ja: 回線の復旧}
+act.restore-line: {en: restore the WAN link, ja: 回線の復旧}
 act.end-maintenance: {en: take the host out of maintenance, ja: 保守中のホストの復帰}
 act.choose-machines: {en: decide which VMs stay off, ja: 停止しておく仮想マシンの選定}
 act.restore-pool: {en: bring hosts back until the pool has enough drives, ja: ホストの復旧 (プールに必要なドライブがそろうまで)}

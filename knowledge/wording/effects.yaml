@@ -2,7 +2,7 @@
 mark: {en: "– {standing}", ja: "【{standing}】"}
 assumed: {en: "{incident}, we assume that {whom} must recover.", ja: "{incident}に{whom}を復旧するという要件は、仮定である。"}
 conditions: {en: "These results depend on {what} ({decisions}).", ja: "以上の結果は、{what}を前提とする ({decisions})。"}
-misses: {en: Requirements missed or in doubt, ja: 未達または要確認の要件}
+misses: {en: Requirements unmet or in doubt, ja: 未達または要確認の要件}
 disk: {en: "{need}; with checkpoints, logs and free space, {gb} GB ({tb} TB)", ja: "{need}。チェックポイント、ログ、空き領域を含めると {gb} GB ({tb} TB)"}
 
 about: {en: "The table {table} shows the events that the summary leaves out. Those that no requirement covers have no status.", ja: "その他の事象での動作を表 {table} に示す。要件のない事象は判定しない。"}
@@ -23,6 +23,6 @@ presumed: {en: "These results assume that {what}.", ja: "以上は、{what}を�
 next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}
-limits: {en: Limits of each system, ja: システムごとの要件}
-limits.about: {en: "The summary shows only the strictest limit of a row. The table {table} gives each system's own, as outage / data loss.", ja: "概要の表には、各行で最も厳しい要件だけを記載した。システムごとの要件 (停止時間 / データ損失) を表 {table} に示す。"}
-limits.systems: {en: Limits of, ja: 対象}
+limits: {en: Recovery targets of each system, ja: システムごとの復旧目標}
+limits.about: {en: "The summary shows only the strictest target of a row. The table {table} gives each system's own, as RTO / RPO.", ja: "概要の表には、各行で最も厳しい要件だけを記載した。システムごとの要件 (RTO / RPO) を表 {table} に示す。"}
+limits.systems: {en: Targets of, ja: 対象}

@@ -8,7 +8,7 @@ workload_needs_host_cluster: {en: a system needs the host cluster, ja: ホスト
 host_cluster_chosen: {en: the site has a host cluster, ja: サイトにホスト クラスターがある}
 target_host_cluster_workable: {en: a host cluster is possible at the replica site, ja: 複製先でホスト クラスターを構成できる}
 target_host_cluster_chosen: {en: the replica site has a host cluster, ja: 複製先にホスト クラスターがある}
-target_kind: {en: location of the copy, ja: 複製先}
+target_kind: {en: replication target, ja: 複製先}
 target_demanded: {en: a copy at another site is required, ja: 別のサイトへの複製の指定}
 target_role: {en: role of the replica site, ja: 複製先サイトの役割}
 target_host_release: {en: release of the hosts at the replica site, ja: 複製先ホストのバージョン}
@@ -29,13 +29,13 @@ product_support: {en: support status of the product release, ja: 製品バージ
 guest_storage_best: {en: most suitable storage for a guest cluster, ja: ゲスト クラスター用ストレージのうち最も適したもの}
 guest_storage_free_of_host_cluster: {en: storage for a guest cluster without a host cluster, ja: ホスト クラスターなしで使えるゲスト クラスター用ストレージ}
 guest_storage_chosen: {en: storage of the guest cluster, ja: ゲスト クラスターのストレージ}
-needs_guest_cluster: {en: a guest cluster is stated or preferred, ja: ゲスト クラスターの指定または希望}
+needs_guest_cluster: {en: a guest cluster is specified or preferred, ja: ゲスト クラスターの指定または希望}
 guest_layer_chosen: {en: protection inside the guests, ja: ゲスト レベルの保護}
 host_layer_chosen: {en: protection by the host cluster, ja: ホスト レベルの保護}
 host_storage_chosen: {en: storage of the host cluster, ja: ホスト クラスターのストレージ}
 guests_reach_iscsi: {en: guests connect to iSCSI storage directly, ja: ゲスト OS から iSCSI ストレージに接続する}
 network_speed: {en: speed of the network adapters, ja: NIC の速度}
-found_networks_cannot_share: {en: the hosts in operation have a network on ports of its own, ja: 専用のポートを使用する既設のネットワーク}
+found_networks_cannot_share: {en: the existing hosts have a network on ports of its own, ja: 専用のポートを使用する既設のネットワーク}
 planned_ports_suffice: {en: the hosts have the ports for the networks planned apart, ja: 専用として計画したネットワークに必要なポートがある}
 plan_leaves_out_cluster_network: {en: the planned networks leave no ports for cluster traffic, ja: クラスターの通信に使用できるポートが残らない}
 migration_on_rdma_ports: {en: live migration can use the RDMA ports of storage and cluster, ja: ライブ マイグレーションに RDMA ポートを使用できる}
@@ -77,7 +77,7 @@ spare_host: {en: there are more hosts than VMs, ja: ホストの台数が仮想�
 may_hold_iscsi_disks: {en: the system may hold the iSCSI disks of its site, ja: サイトの iSCSI ディスクをこのシステムが使用している可能性}
 has_raw_disk: {en: the inventory lists a raw disk, ja: 仮想マシンの一覧に RAW ディスクがある}
 backup_age_days: {en: greatest age of the latest backup in days, ja: 最新のバックアップの最大経過日数}
-back_to_days: {en: days that a restore has to go back, ja: 復元でさかのぼる必要がある日数}
+back_to_days: {en: required backup retention in days, ja: 必要な保持日数}
 dependant_tolerated_loss: {en: RPO within the site of a system that depends on it, ja: 依存元のシステムのサイト内の RPO}
 dependant_disaster_loss: {en: RPO in a disaster of a system that depends on it, ja: 依存元のシステムの災害時の RPO}
 new_host_in_time: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}
@@ -87,7 +87,7 @@ product_application: {en: "published guidance on the product's own high availabi
 product_guest_nlb: {en: published guidance on the product with NLB, ja: 製品の NLB に関する公開情報}
 product_host_cluster: {en: published guidance on the product on a host cluster, ja: 製品のホスト クラスターに関する公開情報}
 product_hyper_v_replica: {en: published guidance on the product with Hyper-V Replica, ja: 製品の Hyper-V レプリカに関する公開情報}
-product_own_copy: {en: "published guidance on the product's own copies", ja: 製品独自の複製に関する公開情報}
+product_own_copy: {en: "published guidance on the product's own replication", ja: 製品独自の複製に関する公開情報}
 product_settled_layer: {en: protection included in the deployment, ja: 導入構成に含まれる保護}
 product_other_deployment: {en: published guidance on another deployment of the product, ja: 製品の別の導入構成に関する公開情報}
 product_live_migration: {en: published guidance on live migration of the product, ja: 製品のライブ マイグレーションに関する公開情報}

@@ -13,8 +13,8 @@ guest-nlb:
   ja: 同じステートレスなサービスを提供する仮想マシン間で負荷を分散する、Windows Server のネットワーク負荷分散。
 hyper-v-replica:
   name: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
-  en: Copies the disks of a VM to another host at intervals. An operator starts the replica if needed.
-  ja: 仮想マシンのディスクを、一定の間隔で別のホストにレプリケートする機能。複製は、必要なときに運用担当者が起動する。
+  en: Replicates the disks of a VM to another host at intervals. Failover is manual.
+  ja: 仮想マシンのディスクを、一定の間隔で別のホストにレプリケートする機能。フェールオーバーは手動で行う。
 quorum:
   name: {en: quorum, ja: クォーラム}
   en: The majority of votes that a failover cluster needs to keep running. It prevents both halves of a divided cluster from running at the same time.
@@ -44,12 +44,12 @@ cluster-aware:
   en: The application has its own role or resource for failover clusters.
   ja: アプリケーションに、フェールオーバー クラスター用の役割またはリソースが用意されていること。
 rpo:
-  name: {en: tolerated data loss (RPO), ja: 目標復旧時点 (RPO)}
-  en: How much of the latest data may be missing after a recovery; the recovery point objective.
+  name: {en: recovery point objective (RPO), ja: 目標復旧時点 (RPO)}
+  en: How much of the latest data may be missing after a recovery.
   ja: 復旧時に、どれだけ前の時点のデータに戻ることを許容するか。非機能要求グレードでは「目標復旧地点」と呼ぶ。
 rto:
-  name: {en: tolerated outage (RTO), ja: 目標復旧時間 (RTO)}
-  en: How long the service may be down; the recovery time objective.
+  name: {en: recovery time objective (RTO), ja: 目標復旧時間 (RTO)}
+  en: How long the service may be down.
   ja: サービスの停止から再開までに許容する時間。
 fci:
   name: {en: failover cluster instance (FCI), ja: フェールオーバー クラスター インスタンス (FCI)}

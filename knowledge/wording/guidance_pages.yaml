@@ -23,14 +23,14 @@ strength.discouraged: {en: "The source or we advise against it. It is possible a
 strength.forbidden: {en: The source excludes it. It is not supported., ja: 出典が不可としている。サポート対象外である。}
 strength.deprecated: {en: The feature still works but is no longer developed., ja: 現在も使用できるが、新規の開発が終了した機能である。}
 reading.certainty:
-  en: "The certainty says how directly the source states it. If two records disagree, a house rule decides; otherwise the one stated more directly; otherwise the newer one."
-  ja: "確度は、出典にどれだけ直接的な記述があるかを表す。2 つの指針の見解が異なる場合は、社内基準、確度の高さ、版の新しさの順に優先する。"
+  en: "The certainty says how directly the source states it. If two records disagree, a design policy decides; otherwise the one stated more directly; otherwise the newer one."
+  ja: "確度は、出典にどれだけ直接的な記述があるかを表す。2 つの指針の見解が異なる場合は、設計方針、確度の高さ、版の新しさの順に優先する。"
 certainty.stated: {en: The source says it., ja: 出典に記述がある。}
 certainty.implied: {en: "It follows from what the source says, which does not say it outright.", ja: 出典に直接の記述はないが、記述から導かれる。}
 certainty.judgement: {en: "It is our own judgement, with the reasoning. It never makes an option “not supported” or “not enough”.", ja: 本書の判断である。理由を付記する。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
 certainty.unconfirmed: {en: We could not confirm it. It never makes an option “not supported” or “not enough”., ja: 確認できていない。選択肢を「サポート対象外」または「要件未達」とする根拠にはしない。}
 reading.rules:
-  en: "Each record is followed by the rules that apply it. A rule applies if all its conditions are met, including the scope of all records it cites. If an answer is unknown, the result stays open. Each rule gives one reason; the verdict on an option is decided by its most serious objection. A reason is not used if another record takes precedence."
+  en: "Each record is followed by the rules that apply it. A rule applies if all its conditions are met, including the scope of all records it cites. If an answer is unknown, the result stays open. Each rule gives one reason; the rating of an option is decided by its most serious objection. A reason is not used if another record takes precedence."
   ja: "各指針には、それを適用するルールを示す。ルールは、すべての条件が成り立つ場合に適用する。条件には、元になるすべての指針の対象範囲を含む。回答が不明の場合、そのルールの結論は確定しない。各ルールの結論は、判定の根拠の 1 つとなる。選択肢の判定は、最も重大な懸念点によって決まる。見解の異なる指針が優先される場合、優先されない側の根拠は使用しない。"
 reading.seed:
   en: '"The wiki page of 2012" is a Japanese page on Hyper-V high availability options, whose rows were the starting point of this project. Titles and sections of sources are given in their own language.'
@@ -44,14 +44,14 @@ certainty: {en: "**Certainty**: {word}", ja: "**確度**: {word}"}
 reasoning: {en: "**Reasoning**: {text}", ja: "**判断の理由**: {text}"}
 holds: {en: "**Applies if** {conditions}.", ja: "**対象**: {conditions}場合。"}
 holds-always: {en: "**Applies to** every release, edition, product and deployment.", ja: "**対象**: すべてのバージョン、エディション、製品、導入構成。"}
-house-rule: {en: "**House rule**: this record stands for {word} of “{question}”.", ja: "**社内基準**: 「{question}」の{word}に対応する。"}
+house-rule: {en: "**Design policy**: this record stands for {word} of “{question}”.", ja: "**設計方針**: 「{question}」の{word}に対応する。"}
 replaced: {en: "**Replaced by**: {record}", ja: "**後継の指針**: {record}"}
 conflict: {en: "**Disagrees with** {record}. {decided}", ja: "**見解の異なる指針**: {record}。{decided}"}
 conflict.never-meet: {en: They are about different releases and never apply together., ja: 対象のバージョンが異なるため競合せず、それぞれの対象に適用する。}
-conflict.house-rule: {en: "The house rule decides: with {mine} this record, with {theirs} the other.", ja: "社内基準によって決まる。{mine}の場合はこの指針、{theirs}の場合はもう一方の指針を優先する。"}
+conflict.house-rule: {en: "The design policy decides: with {mine} this record, with {theirs} the other.", ja: "設計方針によって決まる。{mine}の場合はこの指針、{theirs}の場合はもう一方の指針を優先する。"}
 conflict.mine: {en: "If both apply, this record takes precedence ({by}).", ja: "対象が重なる場合は、この指針を優先する (理由: {by})。"}
 conflict.theirs: {en: "If both apply, the other record takes precedence ({by}).", ja: "対象が重なる場合は、もう一方の指針を優先する (理由: {by})。"}
-conflict.undecided: {en: "If both apply, neither takes precedence, and the verdict stays open.", ja: 対象が重なる場合は優先順位を決められないため、判定を保留とする。}
+conflict.undecided: {en: "If both apply, neither takes precedence, and the result stays open.", ja: 対象が重なる場合は優先順位を決められないため、判定を保留とする。}
 seed: {en: Covers a point of the wiki page of 2012., ja: 2012 年の Wiki ページにある項目に対応する。}
 checked: {en: "**Checked on** {date}", ja: "**確認日**: {date}"}
 sources: {en: "**Sources**:", ja: "**出典**:"}
@@ -95,7 +95,7 @@ topic.replica_addresses: {en: Addresses after a failover, ja: フェールオー
 topic.application_replication: {en: Replication by the product, ja: 製品独自の複製}
 topic.offsite_copies: {en: Recovery without a second site, ja: 2 つ目のサイトを使用しない災害対策}
 topic.site_recovery: {en: Azure Site Recovery, ja: Azure Site Recovery}
-topic.provider_copies: {en: Copies of providers, ja: 依存先の複製}
+topic.provider_copies: {en: Replication of dependencies, ja: 依存先の複製}
 topic.recovery_objectives: {en: Recovery times, ja: 復旧時間}
 topic.vm_monitoring: {en: Monitoring of VMs, ja: 仮想マシンの監視}
 topic.product_protection: {en: Products, ja: 製品}
@@ -107,7 +107,7 @@ topic.product_conditions: {en: Requirements of products for VMs, ja: 製品が�
 topic.product_support_dates: {en: Support of products, ja: 製品のサポート期間}
 topic.product_releases: {en: Products and guest operating systems, ja: 製品とゲスト OS の組み合わせ}
 topic.applications: {en: Server applications, ja: サーバー アプリケーション}
-topic.product_copies: {en: Copies and backups that products exclude, ja: 製品ごとの複製とバックアップの制限}
+topic.product_copies: {en: Replication and backups that products exclude, ja: 製品ごとの複製とバックアップの制限}
 topic.database_needs: {en: What products ask of their SQL Server, ja: 製品が SQL Server に求める条件}
 topic.system_center: {en: System Center and Configuration Manager, ja: System Center と Configuration Manager}
 topic.networks: {en: Networks of the hosts, ja: ホストのネットワーク}
@@ -120,7 +120,7 @@ topic.network_traffic: {en: Traffic on the networks, ja: ネットワークの�
 topic.network_roles: {en: Roles of cluster networks, ja: クラスター ネットワークの役割}
 topic.quorum: {en: Quorum, ja: クォーラム}
 topic.witness: {en: Quorum witness, ja: クォーラム監視}
-topic.corruption: {en: Destroyed data, ja: データの削除・破損・暗号化}
+topic.corruption: {en: Data corruption, ja: データ破損}
 topic.isolation: {en: A site that is cut off, ja: サイトの孤立}
 topic.witness_share: {en: File share witness, ja: ファイル共有監視}
 topic.machine_storage: {en: Storage location of the VMs, ja: 仮想マシンの保存先}

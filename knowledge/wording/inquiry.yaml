@@ -9,7 +9,7 @@ changes.and: {en: "{one}, and {other}", ja: "{one}、かつ{other}"}
 lift: {en: "{changes} (requires {efforts})", ja: "{changes} ({efforts}が必要)"}
 efforts.and: {en: "{one} and {other}", ja: "{one}と{other}"}
 effort.settings: {en: other settings, ja: 設定の変更}
-effort.house-rule: {en: another house rule, ja: 社内基準の変更}
+effort.house-rule: {en: another design policy, ja: 設計方針の変更}
 effort.purchase: {en: other equipment or licences, ja: 機器またはライセンスの変更}
 effort.release: {en: another release, ja: バージョンの変更}
 effort.requirement: {en: a change of requirements, ja: 要件の変更}
@@ -29,8 +29,8 @@ outcome.none: {en: no acceptable option, ja: 採用できる選択肢なし}
 outcome.unknown: {en: not decided, ja: 未定}
 # Values: one, several, or a range
 value.any-other: {en: any other answer, ja: ほかの回答}
-value.any-limit: {en: any limit, ja: 何らかの制限}
-value.limited: {en: "{range}, but not without limit", ja: "{range} (制限なしを除く)"}
+value.any-limit: {en: any target, ja: 何らかの制限}
+value.limited: {en: "{range}, but not unlimited", ja: "{range} (制限なしを除く)"}
 range.both: {en: "{one} and {other}", ja: "{one} {other}"}
 count.between: {en: "{first} to {last}", ja: "{first}～{last}"}
 count.from: {en: "{n} or more", ja: "{n}以上"}

@@ -3,7 +3,7 @@ taken: {en: "Imported VMs: {machines} ({off} switched off). {figures}", ja: "取
 figure.processors: {en: "Virtual processors: {sum}", ja: "仮想プロセッサ: {sum} 個"}
 figure.memory_gb: {en: "Memory: {sum} GB", ja: "メモリ: {sum} GB"}
 figure.disk_gb: {en: "Disks: {sum} GB", ja: "ディスク: {sum} GB"}
-figure-incomplete: {en: "{figure} (not stated for {count})", ja: "{figure} ({count} 台は記載なし)"}
+figure-incomplete: {en: "{figure} (not specified for {count})", ja: "{figure} ({count} 台は記載なし)"}
 figure-in-doubt: {en: "{figure} (to be confirmed)", ja: "{figure} (要確認)"}
 size.processors: {en: the number of processors, ja: プロセッサ数}
 size.memory: {en: memory, ja: メモリ容量}
@@ -24,14 +24,14 @@ question.unit-options: {en: "{question} If they are in {unit}, add --column \"{c
 question.confirm-option: {en: "{question} Correct the list, or confirm them with --column \"{as_read}\". Until then the rationale says that the sum is in doubt.", ja: "{question}一覧を修正するか、値が正しければ --column \"{as_read}\" を指定してください。それまでは、基本設計書に要確認と記載します。"}
 for-test: {en: "Taken as test or development, by environment or purpose ({count}): {names}", ja: "環境または用途から、開発・検証用と判断しました ({count} 台): {names}"}
 how-to-decide: {en: "Settle an open migration with --include NAME or --exclude NAME.", ja: "移行が未確定の仮想マシンは、--include または --exclude に名前を指定すると確定できます。"}
-how-to-pair: {en: "Do the VMs that look like a pair share the load? Answer with shares_load: yes or no in the design ({count}): {names}. Until then they are kept on different hosts, and no takeover is credited. A takeover also needs their deployment, or stateful: no.", ja: "ペアと見られる仮想マシンが負荷を分担しているかを、設計ファイルの shares_load に yes または no で回答してください ({count} 件): {names}。回答するまでは別々のホストに配置し、障害時の引き継ぎは見込みません。引き継ぎを見込むには、deployment または stateful: no の指定も必要です。"}
+how-to-pair: {en: "Do the VMs that look like a pair share the load? Answer with shares_load: yes or no in the design ({count}): {names}. Until then they are kept on different hosts, and no failover is assumed. Failover also needs their deployment, or stateful: no.", ja: "ペアと見られる仮想マシンが負荷を分担しているかを、設計ファイルの shares_load に yes または no で回答してください ({count} 件): {names}。回答するまでは別々のホストに配置し、障害時のフェールオーバーは見込みません。フェールオーバーを見込むには、deployment または stateful: no の指定も必要です。"}
 measured.load: {en: "Processor load, measured for {count} ({kinds}): {sum} busy cores.", ja: "プロセッサの負荷: {count} 台の実測値 ({kinds}) の合計は {sum} コア相当"}
 measured.iops: {en: "IOPS, measured for {count} ({kinds}): {sum}.", ja: "IOPS: {count} 台の実測値 ({kinds}) の合計は {sum}"}
 size-by.offered: {en: "Measurements make the design smaller only with --size-by load or --size-by used; propose shows each sizing.", ja: "実測値で規模を縮小するには、--size-by load または --size-by used を指定します。各基準の比較は propose で確認できます。"}
 size-by.chosen: {en: "Sized by: {basis}.", ja: "算定基準: {basis}"}
 size-by.unmeasured: {en: "--size-by {name} has no effect: no VM has that figure.", ja: "該当する実測値がないため、--size-by {name} は結果に影響しません。"}
 tiers.offered: {en: "--tiers {column} makes a tier of each of these: {values}", ja: "--tiers {column} を指定すると、次の値ごとに区分を作成します: {values}"}
-tiers.made: {en: "Tiers: {values}. State the RPO and RTO of each under tiers in the design.", ja: "区分: {values}。それぞれの RPO と RTO を、設計ファイルの tiers に記入してください。"}
+tiers.made: {en: "Tiers: {values}. Specify the RPO and RTO of each under tiers in the design.", ja: "区分: {values}。それぞれの RPO と RTO を、設計ファイルの tiers に記入してください。"}
 tiers.none: {en: "--tiers {column}: expected such a column with 2 to {most} different values, found none. Assign it with --column {column}=COLUMN.", ja: "--tiers {column}: 2～{most} 種類の値を持つ該当の列がありません。--column {column}= に続けて列を指定してください。"}
 tiers.count: {en: "--tiers {column}: expected 2 to {most} different values in this column, found {count}. Change them in the list, or make the tiers in the design.", ja: "--tiers {column}: この列の値は {count} 種類です。区分にできるのは 2～{most} 種類の場合です。一覧の値を整理するか、設計ファイルで区分を作成してください。"}
 tiers.no-update: {en: "--tiers applies to a new design. An update keeps the tiers that the design has.", ja: "--tiers は、設計を新規に作成する場合に使用します。更新では、設計の区分をそのまま維持します。"}
@@ -74,7 +74,7 @@ written: {en: "Workloads in the design: {workloads}. Next, answer the questions 
 reason.hidden: {en: "lines on hidden sheets", ja: "非表示のシートの行"}
 reason.off: {en: "switched off", ja: "停止中の仮想マシン"}
 figure.used_gb: {en: "Space in use: {sum} GB", ja: "ディスク使用量: {sum} GB"}
-figure-missing: {en: "{field}: not stated", ja: "{field}: 記載なし"}
+figure-missing: {en: "{field}: not specified", ja: "{field}: 記載なし"}
 columns: {en: "Columns of {table}: {columns}", ja: "{table}の列: {columns}"}
 columns-ignored: {en: "{read}. Not read: {columns}", ja: "{read}。読み取らなかった列: {columns}"}
 vsphere: {en: "The VMs run on VMware vSphere; the rationale plans their move.", ja: "移行元は VMware vSphere です。基本設計書に移行計画を記載します。"}
@@ -89,7 +89,7 @@ doubt.exceeds-hosts: {en: "The running VMs have far more memory than the hosts. 
 doubt.same-name: {en: "Are these different VMs? They share a name but differ in size, identifier, host or table, so each is counted ({count}): {names}", ja: "名前は同じですが、サイズ、ID、ホスト、記載された表のいずれかが異なるため、別々に数えています。別の仮想マシンか確認してください ({count} 件): {names}"}
 doubt.unrecognised-system: {en: "The operating system is not recognised. It stays unknown until you answer it for the workload ({count}): {names}", ja: "OS を判別できません。ワークロードのゲスト OS を回答するまで、不明として扱います ({count} 台): {names}"}
 doubt.server-or-client: {en: "Windows Server or a Windows client? Both have this number. It stays unknown until you answer it for the workload ({count}): {names}", ja: "この番号は Windows Server とクライアント版 Windows に共通です。ワークロードのゲスト OS を回答するまで、不明として扱います ({count} 台): {names}"}
-doubt.site-assumed: {en: "No site is stated, so that of neighbouring VMs is assumed ({count}): {names}", ja: "サイトの記載がないため、ほかの行から推定しました ({count} 台): {names}"}
+doubt.site-assumed: {en: "No site is specified, so that of neighbouring VMs is assumed ({count}): {names}", ja: "サイトの記載がないため、ほかの行から推定しました ({count} 台): {names}"}
 doubt.perhaps-out-of-scope: {en: "Are these to be migrated? The list leaves that open or speaks of retiring them. They are sized until you leave them out ({count}): {names}", ja: "移行対象かどうかを確認してください。一覧では未確定か、廃止などの記載があります。除外するまではサイジングに含めます ({count} 台): {names}"}
 doubt.perhaps-cloud: {en: "These run in a cloud. Are they to move to the new hosts? They are sized until you leave them out ({count}): {names}", ja: "クラウド上で稼働しています。新しいホストに移行するか確認してください。除外するまではサイジングに含めます ({count} 台): {names}"}
 doubt.perhaps-copy: {en: "By their names these may be templates or replicas. They are sized until you leave them out ({count}): {names}", ja: "名前から、テンプレートまたはレプリカの可能性があります。除外するまではサイジングに含めます ({count} 台): {names}"}
@@ -99,10 +99,10 @@ doubt.load-of-hosts: {en: "The load of the hosts is shared among their running V
 doubt.memory-grown: {en: "Dynamic memory counts as assigned, which is more than at startup ({count}): {names}", ja: "動的メモリは、起動時の値より大きい現在の割り当て量で計算します ({count} 台): {names}"}
 doubt.disk-overhead: {en: "The provisioned space is taken as the size of the disks ({count}). It includes swap files and snapshots, so the disks may be smaller.", ja: "プロビジョニング済み容量をディスク容量としています ({count} 台)。スワップやスナップショットを含むため、実際のディスクはこれより小さい場合があります。"}
 doubt.notes-dropped: {en: "Notes are not kept, since they may hold anything ({count}). If they say what each VM is for, assign their column as the purpose: the documents then name your systems.", ja: "メモや注釈は、内容を問わず記入できるため、保存しません ({count} 台)。用途が書かれている場合は、その列を用途に割り当てると、文書にシステム名が入ります。"}
-doubt.shared-unsized: {en: "The size of shared disks is not stated, so they may count more than once ({count}): {names}", ja: "共有ディスクのサイズの記載がないため、重複して数えている可能性があります ({count} 台): {names}"}
+doubt.shared-unsized: {en: "The size of shared disks is not specified, so they may count more than once ({count}): {names}", ja: "共有ディスクのサイズの記載がないため、重複して数えている可能性があります ({count} 台): {names}"}
 doubt.unclustered: {en: "Not a clustered role, so not restarted when its host fails ({count}): {names}", ja: "クラスターの役割として登録されていないため、ホストの障害時に再起動されません ({count} 台): {names}"}
-doubt.replica-site: {en: "The hosts that keep these replicas are taken as a second site. Confirm that they stand elsewhere ({count}): {names}", ja: "レプリカを保持するホストを、別のサイトとして扱います。設置場所が異なることを確認してください ({count} 台): {names}"}
-doubt.replica-unlisted: {en: "Replicated to hosts that are not in the files, so the copy is not counted. Import the list of those hosts together with this one ({count}): {names}", ja: "複製先のホストがファイルにないため、レプリカは考慮していません。複製先の一覧も合わせて取り込んでください ({count} 台): {names}"}
+doubt.replica-site: {en: "The hosts that keep these replicas are taken as a second site. Confirm that they are located elsewhere ({count}): {names}", ja: "レプリカを保持するホストを、別のサイトとして扱います。設置場所が異なることを確認してください ({count} 台): {names}"}
+doubt.replica-unlisted: {en: "Replicated to hosts that are not in the files, so the replica is not counted. Import the list of those hosts together with this one ({count}): {names}", ja: "複製先のホストがファイルにないため、レプリカは考慮していません。複製先の一覧も合わせて取り込んでください ({count} 台): {names}"}
 doubt.too-many-sites: {en: "The list has more sites than a design holds, so all are merged into one. Import it in parts to keep them ({count}): {names}", ja: "サイト数が上限を超えるため、1 つのサイトにまとめました。分けて扱うには、一覧を分割して取り込んでください ({count} 件): {names}"}
 doubt.clusters: {en: "{count} source clusters are merged, except that new hosts keep names such as DMZ or Oracle apart (change this with clusters.by_source): {names}", ja: "移行元の複数のクラスターを統合します。ホストを新規に提案する場合、DMZ や Oracle などの名前のものは分けたままにします。clusters.by_source で変更できます ({count} 件): {names}"}
 how-to-list: {en: "--list shows every name.", ja: "すべての名前を表示するには --list を指定します。"}

@@ -144,15 +144,15 @@ misses.service: {en: failure of the service, ja: サービスの障害}
 misses.host: {en: failure of a host, ja: ホストの障害}
 misses.maintenance: {en: planned maintenance, ja: 計画停止}
 misses.site: {en: loss of the site, ja: サイト全体の停止}
-misses.tolerated-outage: {en: tolerated outage (RTO), ja: 目標復旧時間 (RTO)}
-misses.tolerated-loss: {en: tolerated data loss (RPO), ja: 目標復旧時点 (RPO)}
-misses.disaster-outage: {en: tolerated outage in a disaster (RTO), ja: 災害時の目標復旧時間 (RTO)}
-misses.disaster-loss: {en: tolerated data loss in a disaster (RPO), ja: 災害時の目標復旧時点 (RPO)}
+misses.tolerated-outage: {en: RTO, ja: 目標復旧時間 (RTO)}
+misses.tolerated-loss: {en: RPO, ja: 目標復旧時点 (RPO)}
+misses.disaster-outage: {en: RTO for a disaster, ja: 災害時の目標復旧時間 (RTO)}
+misses.disaster-loss: {en: RPO for a disaster, ja: 災害時の目標復旧時点 (RPO)}
 misses.replication-encryption: {en: encryption of replication, ja: レプリケーション通信の暗号化}
 misses.data-outside: {en: replication of data outside virtual disks, ja: 仮想ハード ディスク以外に置いたデータの複製}
 misses.recovery-points: {en: recovery to earlier points in time, ja: 過去の時点への復元}
 misses.third-place: {en: a copy at a third site, ja: 3 つ目の拠点への複製}
-misses.deployment: {en: the stated deployment, ja: 指定された導入構成}
+misses.deployment: {en: the specified deployment, ja: 指定された導入構成}
 misses.cluster-access: {en: access to the cluster for its administration, ja: クラスターへの管理用の接続}
 misses.network-path: {en: a network that carries this traffic, ja: この通信に使用するネットワークの確保}
 misses.shared-data: {en: replication of the shared data, ja: 共有データの複製}
@@ -176,7 +176,7 @@ certainty.judgement: {en: our judgement, ja: 本書の判断}
 certainty.partly-judgement: {en: partly our judgement, ja: 一部は本書の判断}
 certainty.background: {en: "See also:", ja: "参考:"}
 certainty.unconfirmed: {en: to be confirmed, ja: 要確認}
-decided.house-rule: {en: the house rule, ja: 社内基準}
+decided.house-rule: {en: the design policy, ja: 設計方針}
 decided.certainty: {en: the clearer statement, ja: 出典の確度}
 decided.edition: {en: the newer edition, ja: 版の新しさ}
 decided.: {en: undecided, ja: 未決}

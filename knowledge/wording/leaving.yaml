@@ -7,19 +7,19 @@ column.there: {en: Hyper-V hosts in use, ja: 使用する Hyper-V ホスト}
 column.emptied: {en: vSphere hosts freed, ja: 解放する vSphere ホスト}
 column.left: {en: vSphere hosts remaining, ja: 残る vSphere ホスト}
 column.way: {en: Method, ja: 方法}
-column.down: {en: Outage, ja: 停止時間}
+column.down: {en: Downtime, ja: 停止時間}
 column.why: {en: "Why", ja: "理由"}
 elsewhere: {en: "Not on vSphere, so sized for but not moved by this plan: {names}.", ja: "{names}は vSphere 上にない。移行先のサイジングには含むが、移行方法は本章の対象外である。"}
-left-out: {en: "The waves leave out {names}, whose memory is not stated.", ja: "{names}は、メモリの記入がないため計算に含めていない。"}
+left-out: {en: "The waves leave out {names}, whose memory is not specified.", ja: "{names}は、メモリの記入がないため計算に含めていない。"}
 not-stated: {en: "Waves can be planned once the number and memory of the hosts on both sides and the memory of the VMs are known.", ja: "段階移行の計画には、移行元と移行先のホストの台数とメモリ、および仮想マシンのメモリの情報が必要である。"}
 no-plan: {en: "**No sequence was found** in which both platforms can run their VMs with one host down. Add Hyper-V hosts or memory.", ja: "移行元と移行先の両方がホスト 1 台の停止に耐えられる**移行順序が見つからない**。Hyper-V ホストの台数またはメモリを増やす必要がある。"}
 way.extended: {en: "Add a new server, then retire the old one", ja: "新しいサーバーを追加し、旧サーバーを廃止"}
 way.rebuilt: {en: Build a new cluster, ja: クラスターを再構築}
-down.extended: {en: "Only for the switch", ja: "切り替え時のみ"}
-down.rebuilt: {en: "For the last data and the switch", ja: "最後のデータのコピーから切り替えまで"}
+down.extended: {en: "Only for the cutover", ja: "切り替え時のみ"}
+down.rebuilt: {en: "For the last data and the cutover", ja: "最後のデータのコピーから切り替えまで"}
 way.reinstalled: {en: "Build a new VM", ja: "仮想マシンを再構築"}
 way.replaced: {en: "Upgrade or replace the guest OS", ja: "ゲスト OS を更新または置き換え"}
-down.reinstalled: {en: "For the last data and the switch", ja: "最後のデータのコピーから切り替えまで"}
+down.reinstalled: {en: "For the last data and the cutover", ja: "最後のデータのコピーから切り替えまで"}
 down.replaced: {en: "Depends on the application", ja: "アプリケーションによる"}
 column.obstacle: {en: "Obstacle", ja: "阻害要因"}
 column.machines: {en: "VMs", ja: "対象"}
@@ -41,7 +41,7 @@ why.extended: {en: "The service copies its own data to the new server.", ja: "�
 why.rebuilt: {en: "Shared disks cannot be converted, so their data is copied.", ja: "共有ディスクは変換できないため、データをコピーする。"}
 why.reinstalled: {en: "The data of raw disks is copied from inside the guest.", ja: "RAW ディスクのデータは、ゲスト OS 内でコピーする。"}
 why.replaced: {en: "Hyper-V does not support the guest OS.", ja: "ゲスト OS が、Hyper-V のサポート対象外である。"}
-rollback: {en: "**Keep a way back.** Leave each source VM shut down until the new one is accepted, and never run both. Going back loses the data written since the switch.", ja: "**切り戻しの備え**　移行元の仮想マシンは、移行後の動作を確認するまで停止したまま残し、両方を同時には起動しない。切り戻すと、移行後に書き込んだデータは失われる。"}
+rollback: {en: "**Plan a rollback.** Leave each source VM shut down until the new one is accepted, and never run both. It loses the data written since the cutover.", ja: "**切り戻しの備え**　移行元の仮想マシンは、移行後の動作を確認するまで停止したまま残し、両方を同時には起動しない。切り戻すと、移行後に書き込んだデータは失われる。"}
 waves.title: {en: "Waves at {site}", ja: "{site}の移行の段階"}
 waves.first: {en: "{hosts} of them can be freed before the first wave and become the first Hyper-V hosts.", ja: "移行の開始前に {hosts} 台の vSphere ホストを解放し、最初の Hyper-V ホストとして使用する。"}
 waves.borrowed: {en: "**{hosts} more hosts are needed to start**: the vSphere hosts do not have enough free memory. Borrow hosts, or shut down VMs that are not needed.", ja: "vSphere ホストの空きメモリが不足するため、**移行の開始には、さらに {hosts} 台のホストが必要である**。ホストを一時的に借用するか、不要な仮想マシンを停止する。"}
@@ -58,4 +58,4 @@ tools: {en: "Remove snapshots and VMware Tools from each VM before converting it
 step.try: {en: "**Try.** Move a few uncritical VMs of each kind before fixing dates.", ja: "**試行**　日程を決める前に、種類ごとに重要度の低い数台で試す。"}
 step.move: {en: "**Move** the others in small groups, and set the VLAN on each network adapter.", ja: "**移行**　残りを少数ずつ移行し、各 NIC に VLAN を設定する。"}
 clusters: {en: "VMs of the vSphere clusters {names} will share hosts; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) の仮想マシンは、同じホストに同居する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}
-not-stated.old-hosts: {en: "The move is not divided into waves here, because the memory of the vSphere hosts is not stated.", ja: "現行の vSphere ホストのメモリ容量が未確認のため、段階移行の計画は本書に含まない。"}
+not-stated.old-hosts: {en: "The move is not divided into waves here, because the memory of the vSphere hosts is not specified.", ja: "現行の vSphere ホストのメモリ容量が未確認のため、段階移行の計画は本書に含まない。"}

@@ -5,13 +5,13 @@ column.remedy: {en: What to do, ja: 対策}
 critical: {en: "Critical:", ja: 重大}
 accepted: {en: "Accepted ({decisions}).", ja: "受容する ({decisions})。"}
 see-decision: {en: "See {decisions}.", ja: "{decisions}による。"}
-assumed: {en: "The assumptions {table} were not stated. If one does not hold, the design needs a review.", ja: "表 {table} の事項は、提示がないため仮定した。相違がある場合は設計を見直す。"}
+assumed: {en: "The assumptions {table} were not specified. If one does not hold, the design needs a review.", ja: "表 {table} の事項は、指定がないため仮定した。相違がある場合は設計を見直す。"}
 details.title: {en: "Further assumptions", ja: "その他の前提条件"}
 details: {en: "The assumptions {table} describe what will be ordered and set up, or say that nothing more was asked for.", ja: "表 {table} は、調達と構築の際に満たす条件と、追加の要望がないものとした事項である。"}
 column.assumption: {en: We assume, ja: 前提条件}
 column.changes: {en: Otherwise this changes, ja: 相違がある場合に見直す項目}
 area.methods: {en: The methods of protection, ja: 保護方式}
-area.copies: {en: The copies, ja: 複製と災害対策}
+area.copies: {en: Replication, ja: 複製と災害対策}
 area.sizes: {en: The sizing and the order, ja: サイジングと調達品}
 area.licences: {en: The methods and the licences, ja: 保護方式、ライセンス}
 area.hosts: {en: The hosts, ja: ホストの構成}
@@ -19,16 +19,16 @@ area.storage: {en: The storage, ja: ストレージ}
 area.witness: {en: The witness, ja: クォーラム監視}
 area.migration: {en: Live migration, ja: ライブ マイグレーション}
 area.monitoring: {en: VM monitoring, ja: 仮想マシンの監視}
-area.backup: {en: The recovery of destroyed data, ja: データ破損時の復旧}
-area.isolation: {en: "The verdict for a site that is cut off", ja: "回線断時の判定"}
+area.backup: {en: Recovery from data corruption, ja: データ破損時の復旧}
+area.isolation: {en: "The result for a site that is cut off", ja: "回線断時の判定"}
 guessed: {en: "{product} runs on the {vms} whose entries in the inventory suggest it.", ja: "台帳の記載から判別した{vms}では、{product}が稼働している。"}
 all-assumed: {en: "`advise.py hangs-on` tries each of these and says what would be chosen instead.", ja: "それぞれを変えた場合の結果は、`advise.py hangs-on` で確認できる。"}
 unchecked: {en: "{what}: {whom}.", ja: "{what} (対象: {whom})"}
 unchecked.everywhere: {en: "{what}.", ja: "{what}"}
 unchecked.guest: {en: "Whether Hyper-V supports the {vms} whose guest OS is not Windows Server.", ja: "ゲスト OS が Windows Server 以外の仮想マシン ({vms}) の、Hyper-V 上でのサポート状況"}
-ignored: {en: "{count} stated answers, which other answers leave without effect. The appendix of answers in the Word edition names them.", ja: "ほかの回答により判定に使用しない回答 {count} 件 (Word 版の付録「要件と前提条件」に示す)"}
-times: {en: "Actual outages. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
-operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動の切り替えに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
+ignored: {en: "{count} specified answers, which other answers leave without effect. The appendix of answers in the Word edition names them.", ja: "ほかの回答により判定に使用しない回答 {count} 件 (Word 版の付録「要件と前提条件」に示す)"}
+times: {en: "Actual downtime. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
+operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
 others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
 column.whom: {en: Applies to, ja: 対象}
@@ -38,7 +38,7 @@ access: {en: "How users reach the VMs after a disaster (routing, IP addresses an
 backup-server: {en: "That the backup server survives. If it is one of these VMs, it has to be rebuilt before any restore, which the times do not include.", ja: "バックアップ サーバーの保全 (本基盤上にある場合は復元の前に再構築が必要であり、その時間は復旧時間に含まない)"}
 sql-developer: {en: "SQL Server for development and test uses the Developer edition.", ja: "開発・検証用の SQL Server のエディションは Developer である。"}
 sql-standard: {en: "The Standard edition of SQL Server is enough.", ja: "SQL Server のエディションは Standard である。"}
-self-contained: {en: "The systems that must run while the line is down need nothing at another site or on the internet.", ja: "回線断の間も稼働させるシステムは、他のサイトやインターネットに依存しない。"}
-lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No takeover is counted on.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時の引き継ぎは見込まない。"}
+self-contained: {en: "The systems that must run while the WAN link is down need nothing at another site or on the internet.", ja: "回線断の間も稼働させるシステムは、他のサイトやインターネットに依存しない。"}
+lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No failover is assumed.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時のフェールオーバーは見込まない。"}
 typical: {en: "The role's typical values are right for {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
 guest-cluster: {en: "VMs that share a disk in the inventory form one guest cluster.", ja: "インベントリでディスクを共有している仮想マシンは、1 つのゲスト クラスターを構成している。"}

@@ -4,7 +4,7 @@ about: {en: "The table {table} shows the worst case that the requirements cover.
 growth: {en: "The figures include {n} % growth.", ja: "必要量には、{n} % の増加を見込む。"}
 growth.parts: {en: "The figures include {parts}.", ja: "必要量には、{parts}の増加を見込む。"}
 growth.part: {en: "{n} % growth for the VMs of {whom}", ja: "{whom}の仮想マシンに {n} %"}
-growth.copies: {en: "Copies grow with their originals.", ja: "複製にも、複製元と同じ増加を見込む。"}
+growth.copies: {en: "Replicas grow with their source.", ja: "レプリカにも、複製元と同じ増加を見込む。"}
 reserve: {en: "The hosts are sized to keep {n} % in reserve.", ja: "ホストは、{n} % 以上の予備が残る規模とする。"}
 reserve.parts: {en: "The hosts are sized to keep {parts}.", ja: "{parts}の予備が残る規模とする。"}
 reserve.part: {en: "{n} % in reserve at {whom}", ja: "{whom}のホストは、{n} % 以上"}
@@ -14,8 +14,8 @@ ratio.part: {en: "{n}:1 for {whom}", ja: "{whom}が {n}"}
 used-space: {en: "Virtual disks count with the space in use.", ja: "仮想ディスクは、使用量で算定する。"}
 reading: {en: "Disk space includes checkpoints, logs and free space. Use is rounded up, and the highest is in bold.", ja: "ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、最も高いものを太字で示す。"}
 reading.packed: {en: "Disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
-first-copy: {en: "The first copy to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no copy; a faster line shortens that.", ja: "{target}への初回の複製ではディスク全体を転送する。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまで複製からは復旧できないため、待てない場合は回線を一時的に増速する。"}
-first-copy.carry: {en: "The first copy to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no copy; carrying it there on disks shortens that.", ja: "{target}への初回の複製ではディスク全体を転送する。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまで複製からは復旧できないため、待てない場合は外部メディアで搬送する。"}
+first-copy: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; a faster link shortens that.", ja: "{target}への初期レプリケーションではディスク全体を転送する。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまでレプリカからは復旧できないため、待てない場合は回線を一時的に増速する。"}
+first-copy.carry: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; using external media shortens that.", ja: "{target}への初期レプリケーションではディスク全体を転送する。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまでレプリカからは復旧できないため、待てない場合は外部メディアで搬送する。"}
 range: {en: "Where the daily change of data is assumed, the bandwidth is a range, and its upper end counts.", ja: "1 日の変更量を仮定した回線は、必要な帯域幅を範囲で示し、上限の値で判定する。"}
 vcpus: {en: "{n} vCPUs", ja: "{n} vCPU"}
 vcpus.one: {en: "{n} vCPU", ja: "{n} vCPU"}
@@ -28,13 +28,13 @@ each: {en: "{whom} (each)", ja: "{whom} (それぞれ)"}
 case.host: {en: one host down, ja: ホスト 1 台停止時}
 case.hosts: {en: "{count} hosts down", ja: "ホスト {count} 台停止時"}
 case.location: {en: "one location lost", ja: "一方の建物の被災時"}
-case.copies-and-hosts: {en: "replicas started, {count} of the hosts down", ja: "複製の起動後、ホスト {count} 台停止時"}
-case.copies: {en: with the replicas started, ja: 複製の起動時}
+case.copies-and-hosts: {en: "replicas started, {count} of the hosts down", ja: "レプリカの起動後、ホスト {count} 台停止時"}
+case.copies: {en: with the replicas started, ja: レプリカの起動時}
 ordered: {en: "{amount} (to order)", ja: "{amount} (新規調達)"}
 ordered.shared: {en: "Share of {amount} (to order)", ja: "{amount}を共用 (新規調達)"}
-not-stated: {en: "Existing; size not stated", ja: "既設 (容量は未提示)"}
-not-stated.line: {en: "Not stated", ja: "未提示"}
-lines: {en: "Each line from {source} to {target}", ja: "{source}から{target}への各回線"}
+not-stated: {en: "Existing; size not specified", ja: "既設 (容量は未指定)"}
+not-stated.line: {en: "Not specified", ja: "未指定"}
+lines: {en: "Each WAN link from {source} to {target}", ja: "{source}から{target}への各回線"}
 bandwidth: {en: Bandwidth, ja: 帯域幅}
 hosts: {en: "Each of the {count} hosts has {size}.", ja: "ホストは {count} 台で、1 台あたり{size}である。"}
 hosts.one: {en: "The host has {size}.", ja: "ホストは 1 台 ({size}) である。"}
@@ -46,7 +46,7 @@ remedy: {en: "To make room, {remedy}.", ja: "対策は、{remedy}である。"}
 remedy.sure: {en: "To be sure, {remedy}.", ja: "確実に収めるための対策は、{remedy}である。"}
 measured: {en: "Sizing by measured use instead of by allocation changes only the figures {table}.", ja: "算定の基準 (割り当て量、実測値) によって変わるのは、表 {table} の項目だけである。"}
 measured.same: {en: "Sizing by measured use gives the same number of hosts and licences.", ja: 実測値で算定しても、ホストの台数とライセンスは変わらない。}
-packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the single VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}
+packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the individual VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}
 measured.same.but-space: {en: "Sizing by measured use would need {used} TB instead of {allocated} TB, with the same hosts and licences.", ja: "実測値で算定すると、必要な容量は {allocated} TB から {used} TB になる。ホストの台数とライセンスは変わらない。"}
 nearly-full: {en: "Where processors or memory reach {percent} % or more, little room is left beyond this worst case. Memory counts only the amount planned for VMs, not all that is installed. If the load may grow further, raise that amount or choose larger hosts.", ja: "プロセッサまたはメモリの使用率が {percent} % 以上の場合、これ以上の負荷に対する余裕はわずかである。メモリは、搭載量ではなく仮想マシン用に計画した容量で算定している。さらに増加する見込みがあれば、この容量またはホストの規模を見直す。"}
 nearly-full.disk: {en: "Where disk space reaches {percent} % or more, the free space is still kept, but data beyond this plan needs more storage.", ja: "ディスク容量は、使用率が {percent} % 以上でも所定の空き領域を確保しているが、計画を超えてデータが増える場合は増設が必要になる。"}

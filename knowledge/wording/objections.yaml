@@ -3,11 +3,11 @@ product-has-no-clustered-role:
   en: We know of no published way to run this product in a guest cluster.
   ja: この製品をゲスト クラスターで稼働させる方法は、公開情報で確認できていない。
 stateless_servers_need_no_guest_cluster:
-  en: A guest cluster protects an application that keeps data; these servers keep none.
+  en: A guest cluster protects a stateful application; these servers are stateless.
   ja: ゲスト クラスターはデータを持つアプリケーション向けの方式であり、ステートレスなサーバーには適さない。
 nlb_does_not_suit_stateful_services: &stateless
-  en: Load balancing is for servers that keep no state of their own.
-  ja: 負荷分散は、サーバー自身が状態を持たないサービス向けの方式である。
+  en: Load balancing is for stateless servers.
+  ja: 負荷分散は、ステートレスなサービス向けの方式である。
 load_balancer_does_not_serve_stateful_services: *stateless
 log_shipping_is_for_sql_server: {en: Log shipping is a feature of SQL Server., ja: ログ配布は SQL Server の機能である。}
 dfs_replication_is_for_file_servers: {en: DFS Replication is for file servers., ja: DFS レプリケーションはファイル サーバー向けの機能である。}
@@ -18,7 +18,7 @@ azure_site_recovery_needs_a_later_release:
   en: Azure Site Recovery needs hosts of a later release.
   ja: Azure Site Recovery を使用するには、より新しいバージョンのホストが必要である。
 host_cluster_needs_another_host: &one-host
-  en: It takes a second host, and this site has only one.
+  en: "It needs a second host, and this site has only one."
   ja: ホストが 2 台以上必要だが、このサイトには 1 台しかない。
 replica_needs_another_host: *one-host
 no_own_replication_is_described: &none-stated
@@ -32,24 +32,24 @@ stretched_cluster_makes_no_copy_at_the_named_site:
   en: A copy at another site is required, and this cluster is lost with its two locations.
   ja: 別のサイトへの複製が必要であるが、このクラスターは 2 か所が同時に被災すると停止する。
 stretched_cluster_needs_two_places:
-  en: It takes hosts and storage in two locations, and this cluster stands in one.
+  en: "It needs hosts and storage in two locations, and this cluster is in one."
   ja: ホストとストレージを 2 か所に置く必要があるが、このクラスターは 1 か所にある。
 log_shipping_comes_after_copies_of_the_deployment: &copies-itself
-  en: This deployment already has its own way to keep a copy.
-  ja: この構成には、コピーを保持する仕組みが既に備わっている。
+  en: This deployment already has its own replication.
+  ja: この構成には、レプリケーション機能が既に備わっている。
 dfs_replication_comes_after_copies_of_the_deployment: *copies-itself
 azure_site_recovery_takes_longer_than_tolerated: &too-slow
-  en: Even at best it takes longer than the outage that is tolerated.
+  en: Even at best it exceeds the RTO.
   ja: 最短の場合でも、RTO を超える。
 backup_restore_takes_longer_than_tolerated: *too-slow
 azure_site_recovery_loses_more_than_tolerated: &too-old
-  en: Even at best it loses more data than is tolerated.
+  en: Even at best it exceeds the RPO.
   ja: 最良の場合でも、RPO を超える。
 backup_restore_loses_more_than_tolerated: *too-old
 azure_site_recovery_is_not_available: {en: This site may not use Azure., ja: このサイトでは Azure を利用できない。}
-backup_restore_is_not_available: {en: No off-site backup is stated for this site., ja: このサイトには遠隔地バックアップの指定がない。}
+backup_restore_is_not_available: {en: No off-site backup is specified for this site., ja: このサイトには遠隔地バックアップの指定がない。}
 nlb_needs_two_machines: &one-machine
-  en: It takes two servers, and this system is limited to one.
+  en: "It needs two servers, and this system is limited to one."
   ja: サーバーが 2 台以上必要だが、このシステムは 1 台に限られている。
 load_balancer_does_not_serve_one_machine: *one-machine
 guest_cluster_needs_two_machines: *one-machine
@@ -66,21 +66,21 @@ replica_has_no_place_to_go:
   en: No other host or site may hold the replica.
   ja: レプリカを置けるホストやサイトがない。
 log_shipping_goes_to_another_site: &no-site
-  en: It copies to another site, and none is named.
-  ja: 別のサイトにコピーする方式だが、コピー先のサイトが指定されていない。
+  en: "It replicates to another site, and none is named."
+  ja: 別のサイトに複製する方式だが、複製先のサイトが指定されていない。
 dfs_replication_goes_to_another_site: *no-site
 storage_replica_goes_to_another_site: *no-site
 array_replication_goes_to_another_site: *no-site
 log_shipping_needs_a_connection: &no-line
-  en: It needs a line between the sites, and there is none.
+  en: "It needs a WAN link between the sites, and there is none."
   ja: サイト間の回線が必要だが、回線がない。
 dfs_replication_needs_a_connection: *no-line
 storage_replica_needs_a_connection: *no-line
 array_replication_needs_a_connection: *no-line
 own_copy_has_no_connection: *no-line
 storage_replica_leaves_out_data_beside_the_volumes: &beside
-  en: It copies the volumes of the hosts, and the guests keep data on storage outside them.
-  ja: コピーの対象はホストのボリュームだが、ゲストはその外部のストレージにデータを置いている。
+  en: "It replicates the volumes of the hosts, and the guests keep data on storage outside them."
+  ja: 複製の対象はホストのボリュームだが、ゲストはその外部のストレージにデータを置いている。
 storage_replica_leaves_out_what_guests_share_elsewhere: *beside
 backup_restore_leaves_out_data_beside_the_disks: &not-backed-up
   en: A backup from the hosts leaves out the data that the guests keep outside their virtual disks.
@@ -91,7 +91,7 @@ backup_restore_has_no_machine_backup: &no-backup
   ja: 復元に使用できるバックアップが計画されていない。
 backup_restore_has_no_shared_data_backup: *no-backup
 azure_site_recovery_does_not_suit_the_deployment:
-  en: Members of an availability group, a mirrored pair or a DAG copy their data themselves, and are not replicated by Azure Site Recovery.
+  en: "Members of an availability group, a mirrored pair or a DAG replicate their data themselves, and are not replicated by Azure Site Recovery."
   ja: 可用性グループ、ミラーリング、DAG のメンバーは自身でデータを複製するため、Azure Site Recovery の対象としない。
 azure_site_recovery_does_not_suit_the_usb_device:
   en: The USB device of its host would be missing in Azure.
@@ -100,8 +100,8 @@ azure_site_recovery_does_not_suit_the_gpu:
   en: The GPU of its host would be missing in Azure.
   ja: ホストの GPU は、Azure には引き継げない。
 azure_site_recovery_reaches_no_third_place: &no-third
-  en: A copy at a third place is required, which this method does not make.
-  ja: 3 か所目へのコピーが必要だが、この方式では作成できない。
+  en: "A replica at a third site is required, which this method does not make."
+  ja: 3 か所目への複製が必要だが、この方式では作成できない。
 backup_restore_reaches_no_third_place: *no-third
 storage_replica_reaches_no_third_place: *no-third
 array_replication_reaches_no_third_place: *no-third

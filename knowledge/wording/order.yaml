@@ -55,15 +55,15 @@ item.witness-nas: {en: "Small NAS for the witness", ja: "クォーラム監視�
 item.witness: {en: "Witness", ja: "クォーラム監視"}
 item.arbiter: {en: "Arbiter of the storage", ja: "ストレージのアービター"}
 item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 SAN ソフトウェア (ホストの台数)"}
-item.line: {en: "Line bandwidth for copies", ja: "複製用の回線帯域"}
+item.line: {en: "WAN bandwidth for replication", ja: "複製用の回線帯域"}
 item.upgrade: {en: "Upgrade", ja: "増強"}
 item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity", ja: "遠隔地バックアップの容量"}
-item.backup-store: {en: "Backup store, usable capacity", ja: "バックアップ保管先の実効容量"}
-name.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
-brief.backup-store: {en: "{n} of backup store", ja: "バックアップ保管先{n}"}
-buy.unsized.backup-store: {en: "a backup store", ja: "バックアップ保管先"}
-part.backup-store: {en: "backup store", ja: "バックアップ保管先"}
+item.backup-store: {en: "Backup repository, usable capacity", ja: "バックアップ保存先の実効容量"}
+name.backup-store: {en: "Backup repository", ja: "バックアップ保存先"}
+brief.backup-store: {en: "{n} of backup repository", ja: "バックアップ保存先{n}"}
+buy.unsized.backup-store: {en: "a backup repository", ja: "バックアップ保存先"}
+part.backup-store: {en: "backup repository", ja: "バックアップ保存先"}
 spec.always.backup-store: {en: "usable capacity, estimated", ja: "実効容量 (概算)"}
 detail.protected-tb: {en: "for {value} TB of data", ja: "対象データ {value} TB"}
 detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごとに取得"}
@@ -107,7 +107,7 @@ type.cloud: {en: "Azure storage account", ja: "Azure ストレージ アカウ�
 type.file-share: {en: "file share outside these hosts", ja: "ホスト以外の機器上のファイル共有"}
 type.usb-share: {en: "file share on a NAS or router", ja: "NAS またはルーター上のファイル共有"}
 type.third-place: {en: "file share at a third location", ja: "第 3 の拠点のファイル共有"}
-type.alternate-share: {en: "alternate share for the switchover of a DAG", ja: "DAG の切り替えに使用する代替のファイル共有"}
+type.alternate-share: {en: "alternate share for the site failover of a DAG", ja: "DAG の切り替えに使用する代替のファイル共有"}
 type.witness: {en: "witness server", ja: "ファイル共有監視のサーバー"}
 type.azure: {en: "in Azure", ja: "Azure 上"}
 type.whole: {en: "one for each VM", ja: "仮想マシンごとに専有"}
@@ -173,7 +173,7 @@ brief.arbiter: {en: "an arbiter for the storage", ja: "ストレージのアー�
 brief.storage-software: {en: "virtual SAN software for {n} hosts", ja: "仮想 SAN ソフトウェア (ホスト{n}台分)"}
 brief.replication-software: {en: "replication software for {n} VMs", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
 brief.replication-software.one: {en: "replication software for {n} VM", ja: "複製ソフトウェア (仮想マシン{n}台分)"}
-brief.upgrade: {en: "upgrades of existing equipment", ja: "既存機器の増強"}
+brief.upgrade: {en: "upgrades of existing equipment", ja: "既設機器の増強"}
 brief.campus-link: {en: "a link between the two locations", ja: "建物間の回線"}
 brief.switch: {en: "{n} switches", ja: "スイッチ{n}台"}
 brief.switch.one: {en: "{n} switch", ja: "スイッチ{n}台"}
@@ -185,7 +185,7 @@ brief.witness-nas: {en: "{n} small NAS devices", ja: "小型 NAS {n}台"}
 brief.witness-nas.one: {en: "{n} small NAS", ja: "小型 NAS {n}台"}
 brief.usb-server: {en: "{n} USB device servers", ja: "USB デバイス サーバー{n}台"}
 brief.usb-server.one: {en: "{n} USB device server", ja: "USB デバイス サーバー{n}台"}
-brief.line: {en: "line bandwidth of {n}", ja: "回線帯域{n}"}
+brief.line: {en: "WAN bandwidth of {n}", ja: "回線帯域{n}"}
 brief.backup-capacity: {en: "{n} of off-site backup", ja: "遠隔地バックアップ{n}"}
 brief.azure-instance: {en: "Azure Site Recovery for {n} VMs", ja: "Azure Site Recovery {n} 台分"}
 brief.new-machine: {en: "{n} new VMs", ja: "追加の仮想マシン{n}台"}
@@ -198,8 +198,8 @@ buy.arrays: {en: "{n} storage systems with {tb} TB in all", ja: "ストレージ
 buy.arrays.one: {en: "a storage system of {tb} TB", ja: "ストレージ装置 1 台 ({tb} TB)"}
 buy.arrays.unsized: {en: "{n} storage systems", ja: "ストレージ装置{n}台"}
 buy.arrays.one.unsized: {en: "a storage system", ja: "ストレージ装置 1 台"}
-buy.line: {en: "{n} lines for replication", ja: "複製用の回線{n}式"}
-buy.line.one: {en: "a line for replication", ja: "複製用の回線"}
+buy.line: {en: "{n} WAN links for replication", ja: "複製用の回線{n}式"}
+buy.line.one: {en: "a WAN link for replication", ja: "複製用の回線"}
 buy.witness: {en: "{n} file shares for witnesses", ja: "クォーラム監視用の共有{n}式"}
 buy.witness.one: {en: "a file share for the witness", ja: "クォーラム監視用の共有"}
 buy.cores: {en: "{n}", ja: "{n}コア分"}
@@ -218,7 +218,7 @@ name.load-balancer: {en: "Load balancer", ja: "ロード バランサー"}
 name.witness: {en: "File share for the witness", ja: "クォーラム監視用の共有"}
 name.witness.disk: {en: "Disk for the witness", ja: "クォーラム監視用のディスク"}
 name.witness.cloud: {en: "Cloud witness", ja: "クラウド監視"}
-name.line: {en: "Line for replication", ja: "複製用の回線"}
+name.line: {en: "WAN link for replication", ja: "複製用の回線"}
 name.campus-link: {en: "Link between the two locations", ja: "建物間の回線"}
 name.backup-capacity: {en: "Off-site backup", ja: "遠隔地バックアップ"}
 name.azure-instance: {en: "Azure Site Recovery, per VM", ja: "Azure Site Recovery"}
@@ -264,10 +264,10 @@ covers.hosts.one: {en: "for all cores of {n} host", ja: "ホスト{n}台の全�
 covers.sets: {en: "{hosts}, once for every {guests} VMs on a host", ja: "{hosts} (ホスト上の仮想マシン{guests}台ごとに 1 セット)"}
 covers.sql.machines: {en: "for the vCPUs of {vms}, at least {least} each", ja: "仮想マシン{vms}の vCPU 分 (1 台あたり最小{least}コア)"}
 covers.sql.machines.one: {en: "for the vCPUs of {vms} (at least {least} cores)", ja: "仮想マシン{vms}の vCPU 分 (最小{least}コア)"}
-covers.sql.every-host: {en: "for the vCPUs of each VM and copy, on every host that may run it", ja: "各仮想マシン (待機系を含む) の vCPU 分を、稼働しうるホストごとに計上"}
+covers.sql.every-host: {en: "for the vCPUs of each VM and replica, on every host that may run it", ja: "各仮想マシン (待機系を含む) の vCPU 分を、稼働しうるホストごとに計上"}
 covers.sql.hosts: {en: "for all cores of the hosts that may run SQL Server", ja: "SQL Server が稼働しうるホストの全コア分"}
 covers.sql.added: {en: "only for the VMs that the design adds or upgrades", ja: "本設計で追加・更新する仮想マシンの分のみ"}
-covers.sql.uncovered: {en: "{counted}; ask the reseller whether the copies on other clusters ({needed} cores) need more", ja: "{counted}。別のクラスターの待機系 ({needed} コア相当) に追加が必要かどうかは、販売店に要確認"}
+covers.sql.uncovered: {en: "{counted}; ask the reseller whether the replicas on other clusters ({needed} cores) need more", ja: "{counted}。別のクラスターの待機系 ({needed} コア相当) に追加が必要かどうかは、販売店に要確認"}
 covers.sql.standby: {en: "{counted}; Software Assurance covers the standby", ja: "{counted}。待機系はソフトウェア アシュアランスの特典により計上しない"}
 share.port: {en: "{n} network ports", ja: "NIC {n} ポート"}
 share.host-port: {en: "{n} × {of} ports", ja: "{of} {n} ポート"}
@@ -302,61 +302,61 @@ part.usb-server: {en: "USB device server", ja: "USB デバイス サーバー"}
 part.small-server: {en: "server outside the cluster", ja: "クラスター外のサーバー"}
 part.witness-nas: {en: "NAS or router for the witness", ja: "クォーラム監視用の NAS またはルーター"}
 part.witness: {en: "witness", ja: "クォーラム監視"}
-part.line.site: {en: "line to {site}", ja: "{site}への回線"}
-part.line.azure: {en: "line to Azure", ja: "Azure への回線"}
-part.line.third-place: {en: "line to the witness at the third location", ja: "第 3 の拠点のクォーラム監視への回線"}
+part.line.site: {en: "WAN link to {site}", ja: "{site}への回線"}
+part.line.azure: {en: "WAN link to Azure", ja: "Azure への回線"}
+part.line.third-place: {en: "WAN link to the witness at the third location", ja: "第 3 の拠点のクォーラム監視への回線"}
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
-note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既存のものを使用するため調達しない。"}
+note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用するため調達しない。"}
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
-note.small-server.controller: {en: "The small server keeps one domain controller outside the cluster. That is a compromise on cost: Microsoft asks for two.", ja: "小型サーバーで、ドメイン コントローラー 1 台をクラスター外で稼働させる。Microsoft は 2 台を求めているが、費用との兼ね合いで 1 台とする。"}
-note.small-server.shares: {en: "A small server holds the witness shares; an existing Windows server outside the cluster would also do.", ja: "クォーラム監視用の共有は、小型サーバーに置く。クラスター外に既存の Windows サーバーがあれば、それで代用できる。"}
+note.small-server.controller: {en: "The small server keeps one domain controller outside the cluster. Microsoft recommends two; we propose one to save cost.", ja: "小型サーバーで、ドメイン コントローラー 1 台をクラスター外で稼働させる。Microsoft は 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
+note.small-server.shares: {en: "A small server holds the witness shares; an existing Windows server outside the cluster would also do.", ja: "クォーラム監視用の共有は、小型サーバーに置く。クラスター外に既設の Windows サーバーがあれば、それで代用できる。"}
 note.small-server.controller-and-shares: {en: "The same server holds the witness shares.", ja: "クォーラム監視用の共有も、同じサーバーに置く。"}
-note.small-server.controller-and-shares-in-vms: {en: "The same server holds the witness shares in a second VM, so that Exchange does not administer the controller.", ja: "Exchange にドメイン コントローラーの管理者権限を与えないよう、クォーラム監視用の共有は、同じサーバー上の別の仮想マシンに置く。"}
+note.small-server.controller-and-shares-in-vms: {en: "The same server holds the witness shares in a second VM, so that Exchange does not administer the domain controller.", ja: "Exchange にドメイン コントローラーの管理者権限を与えないよう、クォーラム監視用の共有は、同じサーバー上の別の仮想マシンに置く。"}
 note.usb-server: {en: "For {names}, each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}の USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
 backup: {en: "Backup", ja: "バックアップ"}
-note.backup.size: {en: "The store protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
-note.backup.size.with-old: {en: "The store protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
+note.backup.size: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
+note.backup.size.with-old: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
 note.backup.estimate: {en: "The capacity is an estimate, with a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
-note.backup.change: {en: "Where it is not stated, the daily change is taken as {percent} %, and as {database} % for databases; measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
-note.backup.longer: {en: "For {names}, monthly and yearly full backups reach back {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
-note.backup.left-out: {en: "The store has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}
-note.backup.apart: {en: "Keep the store and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保管先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
+note.backup.change: {en: "Where it is not specified, the daily change is taken as {percent} %, and as {database} % for databases; measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
+note.backup.longer: {en: "For {names}, monthly and yearly full backups are kept for {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
+note.backup.left-out: {en: "The repository has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}
+note.backup.apart: {en: "Keep the repository and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保存先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
 note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {margin} %, and at least {least} MB/s. Confirm it by a timed restore.", ja: "提案する復元速度は、RTO の達成に必要な値に {margin}% を加えたもので、{least} MB/s を下限とする。復元の所要時間を実測して確認する。"}
-note.backup.lost-with-site: {en: "The store is lost with the site, and no copy of it is kept elsewhere.", ja: "保管先はサイトの被災時に失われ、遠隔地のコピーもない。"}
-note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}のホストの外部に新設する保管先へコピーする。"}
-note.backup.copy.third-place: {en: "The backups are copied to new storage at a third location or in the cloud.", ja: "バックアップは、第 3 の拠点またはクラウドに新設する保管先へコピーする。"}
+note.backup.lost-with-site: {en: "The repository is lost with the site, and no copy of it is kept elsewhere.", ja: "保存先はサイトの被災時に失われ、遠隔地のコピーもない。"}
+note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}のホストの外部に新設する保存先へコピーする。"}
+note.backup.copy.third-place: {en: "The backups are copied to new storage at a third location or in the cloud.", ja: "バックアップは、第 3 の拠点またはクラウドに新設する保存先へコピーする。"}
 note.backup.copy.no-second-site: {en: "A second site was specified for them, but none can be reached.", ja: "保管先には別のサイトが指定されているが、接続できるサイトがない。"}
 note.backup.copy-schedule: {en: "A copy is sent every {hours} h; with its transfer, it is at most {age} h old.", ja: "コピーは {hours} 時間ごとに行う。転送時間を含めると、最大で {age} 時間前のデータになる。"}
 note.backup.copy-line: {en: "Sending them takes about {mbps} Mbps, which is not on the order list.", ja: "転送には約 {mbps} Mbps を使用する。この帯域は調達品に含まない。"}
 note.backup.capped: {en: "For {names}, the retention of the tier is capped at {days} days, the default tombstone lifetime; an older backup of the directory cannot be used.", ja: "{names}は、復元できる期間を、廃棄 (Tombstone) の有効期間の既定値である{days}日に短縮する。これより古いディレクトリのバックアップは使用できない。"}
-note.backup.logs: {en: "For {names}, the log is backed up to the store every {minutes} min.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする。"}
-note.backup.logs.proposed: {en: "For {names}, a log backup to the store every {minutes} min is proposed.", ja: "{names}は、{minutes}分ごとにログを保管先へバックアップする (提案)。"}
+note.backup.logs: {en: "For {names}, the log is backed up to the repository every {minutes} min.", ja: "{names}は、{minutes}分ごとにログを保存先へバックアップする。"}
+note.backup.logs.proposed: {en: "For {names}, a log backup to the repository every {minutes} min is proposed.", ja: "{names}は、{minutes}分ごとにログを保存先へバックアップする (提案)。"}
 note.backup.log-backups-shorten-the-loss: {en: "Have the vendor confirm how the log is backed up.", ja: "ログのバックアップ方法は、ベンダーに確認する。"}
 note.backup.sql-log-backups-need-a-recovery-model: {en: "Set the SQL Server databases to the full recovery model.", ja: "SQL Server のデータベースは、完全復旧モデルに設定する。"}
 note.backup.oracle-log-backups-need-archivelog: {en: "Run Oracle Database in ARCHIVELOG mode.", ja: "Oracle Database は、ARCHIVELOG モードに設定する。"}
 note.backup.exchange-logs-are-backed-up-less-often: {en: "Exchange needs incremental backups by a product that supports it. Have its vendor confirm that circular logging has to be off.", ja: "Exchange には、対応製品による増分バックアップが必要である。循環ログの無効化の要否は、製品のベンダーに確認する。"}
-note.backup.log-shipping: {en: "For {names}, only the job of log shipping may back up the log; copy its files to the store.", ja: "{names}のログ バックアップはログ配布のジョブだけで取得し、そのファイルを保管先にコピーする。"}
+note.backup.log-shipping: {en: "For {names}, only the job of log shipping may back up the log; copy its files to the repository.", ja: "{names}のログ バックアップはログ配布のジョブだけで取得し、そのファイルを保存先にコピーする。"}
 note.backup.replay: {en: "The restore time includes applying the logs of one interval between backups, at an assumed {rate} MB/s.", ja: "復元時間には、バックアップ 1 間隔分のログの適用 ({rate} MB/s と仮定) を含む。"}
 note.backup.new-host: {en: "A replacement host is not on the order list. Agree with a supplier that one is ready within {hours} h, weekends included.", ja: "代替のホストは、調達品に含まない。休日を含めて{hours}時間以内に用意できるよう、調達先と事前に取り決める。"}
 note.shared-disks: {en: "For {names}, the shared disks count once. They are taken to be all but {system} GB of a node's disks.", ja: "{names}の共有ディスクは、1 回だけ計上する。ノードのディスクのうち、{system} GB を除いた分を共有ディスクとみなす。"}
 note.direct-disks: {en: "For {names}, the storage of the guests needs {size} GB for the shared disks. The hosts' volumes do not hold them.", ja: "{names}の共有ディスク ({size} GB) は、ホストのボリュームではなく、ゲスト用のストレージに確保する。"}
-note.attached: {en: "The hosts keep their VMs on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既存のストレージ装置上にホストごとのボリュームを作成して格納する。"}
+note.attached: {en: "The hosts keep their VMs on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既設のストレージ装置上にホストごとのボリュームを作成して格納する。"}
 note.application-licences: {en: "Application licences for the VMs that the design adds to {names} are not included.", ja: "{names}に追加する仮想マシンのアプリケーションのライセンスは含まない。"}
-note.balancer: {en: "For {names}, a load balancer leads clients to a server that is running.", ja: "{names}では、稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
+note.balancer: {en: "For {names}, a load balancer directs clients to a server that is running.", ja: "{names}では、稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
 note.gpu.whole: {en: "For {names}, each VM needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}には仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
 note.gpu.shared: {en: "For {names}, every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}のため、全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}
-note.extended: {en: "This site keeps the third copy of {names} (extended replication), and its hosts have to be able to run it.", ja: "このサイトには、{names}の拡張レプリケーションの複製を置く。ホストには、その複製を起動できる容量が必要である。"}
-note.extended-not-exempt: {en: "These hosts keep the copy of a replica. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
+note.extended: {en: "This site keeps the extended replica of {names} (extended replication), and its hosts have to be able to run it.", ja: "このサイトには、{names}の拡張レプリケーションのレプリカを置く。ホストには、そのレプリカを起動できる容量が必要である。"}
+note.extended-not-exempt: {en: "These hosts keep extended replicas. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "For {names}, the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}のサイズは、目安の初期値と同じである。発注前に確認すること。"}
 note.moves: {en: "Another {size} TB stay free, so that the other hosts can take the disks of a host in maintenance.", ja: "さらに、保守するホストの仮想ディスクをほかのホストで受け入れるため、{size} TB の空きを確保する。"}
 note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy VMs get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
 note.bulk-apart: {en: "The space for files and other bulk data is ordered as hard disks with a flash cache. Put the databases and the other VMs on volumes of the remaining space, which is flash.", ja: "ファイルなどの大容量データの領域には、フラッシュ キャッシュ付きの HDD を調達する。データベースとその他の仮想マシンは、残りのフラッシュの領域に作成したボリュームに配置する。"}
 note.cache: {en: "The cache is planned at {percent} % of the capacity of the hard disks. Each TB of it takes {size} GB of a host's memory, which VMs cannot use.", ja: "キャッシュは HDD の容量の {percent} % と見込む。キャッシュ 1 TB あたり {size} GB のホストのメモリを、仮想マシン用とは別に確保する。"}
-note.reserve: {en: "{percent} % of the capacity is left in reserve for the VMs whose growth is not stated.", ja: "増加率の指定がない仮想マシンに備え、容量の {percent} % を予備とする。"}
+note.reserve: {en: "{percent} % of the capacity is left in reserve for the VMs whose growth is not specified.", ja: "増加率の指定がない仮想マシンに備え、容量の {percent} % を予備とする。"}
 note.space: {en: "Virtual disks take {disks} TB with any planned growth, and {needed} TB with checkpoints, logs and free space.", ja: "仮想ディスク (増加の計画があれば加算) は {disks} TB、チェックポイント、ログ、空き領域を加えると {needed} TB である。"}
 note.unsized: {en: "The capacity cannot be quoted until the disk size of {names} is known.", ja: "{names}はディスク容量が未記入のため、必要な容量を確定できない。"}
 note.no-memory: {en: "No hosts, storage or licences are listed, because the list of VMs states no memory or no processors.", ja: "仮想マシンの一覧にメモリまたはプロセッサ数の記載がないため、ホスト、ストレージ、ライセンスは算出していない。"}
@@ -368,16 +368,16 @@ note.switches-alone: {en: "Switches are assumed to have up to {ports} ports.", j
 note.array-ports: {en: "The storage system needs {array} ports: {ports} for every {hosts} hosts. Have the vendor confirm that one system carries the load.", ja: "ストレージ装置には {array} ポート (ホスト{hosts}台ごとに {ports} ポート) を見込む。1 台で負荷を処理できるかどうかは、ベンダーに確認する。"}
 note.size-limit: {en: "A cluster of {hosts} hosts is at its supported limit, so further hosts need another cluster.", ja: "ホスト{hosts}台のクラスターはサポートの上限に達しているため、ホストを追加するには別のクラスターが必要である。"}
 note.size-limit.planned: {en: "A cluster of {hosts} hosts is at the size limit that we plan with, so further hosts should form another cluster.", ja: "ホスト{hosts}台のクラスターは設計上の上限に達しているため、追加するホストは別のクラスターにする。"}
-note.line-suffices: {en: "Copies to {site} need {needed}; the stated line has {stated} Mbps and is not ordered.", ja: "{site}への複製には{needed}が必要である。記入された回線 ({stated} Mbps) で足りるため、調達しない。"}
-note.own-line: {en: "Copies to {site} take a new line; they do not pass over the existing {parts}.", ja: "{site}への複製には回線を新設する。既存の{parts}は、複製には使用しない。"}
-note.line-short: {en: "Copies to {site} need {needed} in all; the stated line has only {stated} Mbps.", ja: "{site}への複製には合計{needed}が必要であるが、記入された回線は {stated} Mbps である。"}
+note.line-suffices: {en: "Replication to {site} needs {needed}; the specified WAN link has {stated} Mbps and is not ordered.", ja: "{site}への複製には{needed}が必要である。指定された回線 ({stated} Mbps) で足りるため、調達しない。"}
+note.own-line: {en: "Replication to {site} needs a new WAN link; it does not use the existing {parts}.", ja: "{site}への複製には回線を新設する。既設の{parts}は、複製には使用しない。"}
+note.line-short: {en: "Replication to {site} needs {needed} in all; the specified WAN link has only {stated} Mbps.", ja: "{site}への複製には合計{needed}が必要であるが、指定された回線は {stated} Mbps である。"}
 note.peak.free: {en: "Any host may come to run all Windows Server guests and replicas ({guests}), so its peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) はどのホストでも稼働しうるため、ホストあたりの最大数は{peak}台である。"}
 note.peak.memory: {en: "The {guests} Windows Server guests and replicas move freely; a host's memory limits its peak to {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) は自由に移動する。メモリ容量から、ホストあたりの最大数は{peak}台である。"}
 note.peak.fixed: {en: "Of {guests} Windows Server guests and replicas, those that do not move are assumed to be spread evenly, so a host's peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) のうち、移動しないものは均等に配置すると想定し、ホストあたりの最大数を{peak}台とする。"}
 note.host-roles: {en: "A host with roles besides Hyper-V counts as one more VM.", ja: "Hyper-V 以外の役割を持つホストは、ホスト自身も 1 台として数える。"}
 note.peak.none: {en: "The hosts run no Windows Server guest, so only they themselves are licensed.", ja: "Windows Server のゲストはないため、ホスト自身のライセンスだけを数える。"}
 note.minimum: {en: "Each host is counted with {cores} cores, because of minimums and pack sizes.", ja: "最小数と販売単位により、各ホストを{cores}コアとして数える。"}
-note.cores-unknown: {en: "The hosts' cores are not stated, so the minimum of {cores} is counted.", ja: "ホストのコア数が未記入のため、最小の{cores}コアで数える。"}
+note.cores-unknown: {en: "The hosts' cores are not specified, so the minimum of {cores} is counted.", ja: "ホストのコア数が未記入のため、最小の{cores}コアで数える。"}
 note.editions: {en: "Standard needs hosts × cores × one set per {guests} guests: {hosts} × {cores} × {sets} = {standard}; Datacenter needs {hosts} × {cores} = {datacenter}.", ja: "Standard はホスト数 × コア数 × セット数 (ゲスト{guests}台ごと) で {hosts} × {cores} × {sets} = {standard}コア、Datacenter は {hosts} × {cores} = {datacenter}コアである。"}
 note.compare-owned: {en: "Check that the existing licences cover this.", ja: "保有するライセンスで足りることを確認する。"}
 note.list-prices: {en: "At list prices that is USD {standard} for Standard and USD {datacenter} for Datacenter.", ja: "米国の定価では、Standard が{standard}米ドル、Datacenter が{datacenter}米ドルである。"}
@@ -386,7 +386,7 @@ note.feature.s2d: {en: "Storage Spaces Direct needs Datacenter.", ja: "記憶域
 note.feature.guest-s2d: {en: "Storage Spaces Direct in guests needs Datacenter.", ja: "ゲスト内の記憶域スペース ダイレクトには Datacenter が必要である。"}
 note.feature.storage-replica: {en: "Storage Replica without limits needs Datacenter.", ja: "記憶域レプリカを制限なく使用するには Datacenter が必要である。"}
 note.feature.gpu: {en: "GPUs in a cluster need Datacenter.", ja: "クラスターで GPU を使用するには Datacenter が必要である。"}
-note.stated: {en: "The edition is {edition}, as stated.", ja: "エディションは、指定どおり{edition}とする。"}
+note.stated: {en: "The edition is {edition}, as specified.", ja: "エディションは、指定どおり{edition}とする。"}
 note.chosen: {en: "The edition is {edition}.", ja: "エディションは{edition}とする。"}
 note.downgrade: {en: "The release of the hosts was not sold by core, so licences of Windows Server {release} with downgrade rights are counted.", ja: "ホストのバージョンはコア単位で販売されていないため、Windows Server {release}のライセンスをダウングレード権で使用するものとして数える。"}
 note.release-unknown: {en: "The release of the hosts is not known, so licences of Windows Server {release} with downgrade rights are counted.", ja: "ホストのバージョンが未定のため、Windows Server {release}のライセンスをダウングレード権で使用するものとして数える。"}
@@ -396,7 +396,7 @@ note.exempt: {en: "These hosts only receive replicas, so with Software Assurance
 note.could-be-exempt: {en: "These hosts only receive replicas: with Software Assurance at the source they would need no licence.", ja: "レプリカを受信するだけのホストであるため、複製元にソフトウェア アシュアランスがあればライセンスは不要になる。"}
 note.not-exempt: {en: "These hosts do more than receive Hyper-V replicas, so Software Assurance does not exempt them.", ja: "Hyper-V レプリカの受信専用ではないため、ソフトウェア アシュアランスがあってもライセンスは必要である。"}
 note.by-machine: {en: "With Software Assurance the guests could be licensed by VM instead: {cores} cores for those that run, not counting replicas (at least {least} each), plus the hosts' own licences.", ja: "ソフトウェア アシュアランスがあれば仮想マシン単位も選択でき、その場合は稼働する仮想マシンの分として{cores}コア (レプリカを除く。1 台あたり最小{least}コア) とホスト自身のライセンスが必要である。"}
-note.sql.edition.stated: {en: "The edition for {names} is {edition}, as stated.", ja: "{names}は、指定どおり{edition}とする。"}
+note.sql.edition.stated: {en: "The edition for {names} is {edition}, as specified.", ja: "{names}は、指定どおり{edition}とする。"}
 note.sql.edition.suffices: {en: "For {names}, {edition} supports this design; check that the applications need no other edition.", ja: "{names}の構成は、{edition}で実現できる。アプリケーションに必要な機能は別途確認する。"}
 note.sql.edition.basic: {en: "For {names}, {edition} allows only basic availability groups, each with one database and no readable secondary.", ja: "{names}には、{edition}の基本的な可用性グループ (グループごとにデータベース 1 つ、セカンダリは読み取り不可) を使用する。"}
 note.sql.edition.members: {en: "The edition for {names} is {edition}, because Standard allows too few replicas or nodes.", ja: "{names}は、レプリカまたはノードの数が Standard の上限を超えるため、{edition}とする。"}
@@ -405,15 +405,15 @@ note.sql.edition.readable: {en: "The edition for {names} is {edition}, because a
 note.sql.edition.release: {en: "The edition for {names} is {edition}, because Standard of this release has no availability groups.", ja: "{names}は、このバージョンの Standard に可用性グループがないため、{edition}とする。"}
 note.sql.edition.cores: {en: "The edition for {names} is {edition}, because Standard cannot use all virtual processors.", ja: "{names}は、仮想プロセッサ数が Standard の上限を超えるため、{edition}とする。"}
 note.sql.edition.memory: {en: "The edition for {names} is {edition}, because Standard cannot use all the memory.", ja: "{names}は、メモリが Standard で使用できる量を超えるため、{edition}とする。"}
-note.sql.edition.too-small: {en: "For {names}, {edition} is counted as stated, but the design exceeds its limits and needs Enterprise.", ja: "{names}は指定どおり{edition}で数えるが、この構成はその制限を超えており、Enterprise が必要である。"}
+note.sql.edition.too-small: {en: "For {names}, {edition} is counted as specified, but the design exceeds its limits and needs Enterprise.", ja: "{names}は指定どおり{edition}で数えるが、この構成はその制限を超えており、Enterprise が必要である。"}
 note.sql.edition.for-tests: {en: "The edition for {names} is {edition}, which is for development and test only; no core licences are counted.", ja: "{names}は、開発・検証専用の{edition}とし、コア ライセンスを数えない。"}
 note.sql.edition.not-sold: {en: "For {names}, no core licences of {edition} are counted; check that its terms allow this use.", ja: "{names}の{edition}は、コア ライセンスを数えない。この用途が使用条件の範囲内であることを確認する。"}
 note.sql.machines: {en: "With Software Assurance, {edition} needs VMs × virtual cores (at least {least} each): {sum}.", ja: "ソフトウェア アシュアランスがある場合、{edition}は台数 × 仮想コア数 (最小{least}) で{sum}コアである。"}
-note.sql.passive: {en: "Passive copies are not counted, because Software Assurance covers them.", ja: "待機系は、ソフトウェア アシュアランスの対象となるため数えない。"}
-note.sql.copies-uncovered: {en: "The copies on other clusters would take {needed} core licences, more than these hosts have, so Software Assurance may not cover them all. Ask the reseller before ordering. Licensing by VM avoids this, and so do hosts for the copies with no more cores than these.", ja: "別のクラスターにある待機系は {needed} コア分のライセンスに相当し、これらのホストのライセンス数を超えるため、ソフトウェア アシュアランスの対象に収まらないおそれがある。発注前に販売店に確認する。仮想マシン単位でライセンスするか、待機系をコア数が同等以下の専用ホストに置けば、この問題は生じない。"}
+note.sql.passive: {en: "Passive replicas are not counted, because Software Assurance covers them.", ja: "待機系は、ソフトウェア アシュアランスの対象となるため数えない。"}
+note.sql.copies-uncovered: {en: "The replicas on other clusters would take {needed} core licences, more than these hosts have, so Software Assurance may not cover them all. Ask the reseller before ordering. Licensing by VM avoids this, and so do hosts for the replicas with no more cores than these.", ja: "別のクラスターにある待機系は {needed} コア分のライセンスに相当し、これらのホストのライセンス数を超えるため、ソフトウェア アシュアランスの対象に収まらないおそれがある。発注前に販売店に確認する。仮想マシン単位でライセンスするか、待機系をコア数が同等以下の専用ホストに置けば、この問題は生じない。"}
 note.sql.hosts: {en: "Licensing all cores of the hosts instead takes {cores}.", ja: "ホストの全コアをライセンスする場合は、{cores}コアである。"}
 note.sql.without.hosts: {en: "Without Software Assurance, all cores of every host that may run SQL Server count: {cores}.", ja: "ソフトウェア アシュアランスがない場合は、SQL Server が稼働しうるホストの全コアを数え、{cores}コアである。"}
-note.sql.without.machines: {en: "Without Software Assurance, every VM and copy counts on every host that may run it: {cores}.", ja: "ソフトウェア アシュアランスがない場合は、待機系を含む各仮想マシンを稼働しうるホストごとに数え、{cores}コアである。"}
+note.sql.without.machines: {en: "Without Software Assurance, every VM and replica counts on every host that may run it: {cores}.", ja: "ソフトウェア アシュアランスがない場合は、待機系を含む各仮想マシンを稼働しうるホストごとに数え、{cores}コアである。"}
 note.sql.owned: {en: "Only the VMs that the design adds or upgrades get new licences; check that the existing ones cover the rest.", ja: "設計で追加・更新する仮想マシンの分だけを調達する。それ以外は、保有するライセンスで足りることを確認する。"}
 note.sql.ordered-with: {en: "The list has {cores} with Software Assurance; the licences alone cost USD {cost} at list prices.", ja: "ソフトウェア アシュアランス付きで{cores}コアを計上する。ライセンス本体は、米国の定価で{cost}米ドルである。"}
 note.sql.ordered-without: {en: "The list has {cores} without Software Assurance, USD {cost} at list prices.", ja: "ソフトウェア アシュアランスなしで{cores}コアを計上する。米国の定価で{cost}米ドルである。"}

@@ -1,6 +1,6 @@
 # What an application's own copy is called, by product and deployment (knowledge/text/estate/protection.py).
 sql-server: {en: an availability replica or log shipping, ja: 可用性レプリカまたはログ配布}
-sql-server.fci: {en: "an availability replica on a standalone instance, switched to by hand", ja: スタンドアロン インスタンス上の可用性レプリカ (切り替えは手動)}
+sql-server.fci: {en: "an availability replica on a standalone instance, with manual failover", ja: スタンドアロン インスタンス上の可用性レプリカ (手動フェールオーバー)}
 sql-server.ag: {en: an availability replica, ja: 可用性レプリカ}
 sql-server.ag-asynchronous: {en: an availability replica with asynchronous commit, ja: 非同期コミットの可用性レプリカ}
 sql-server.ag-read-scale: {en: an availability replica, ja: 可用性レプリカ}

@@ -33,7 +33,7 @@ headline.buildings: {en: "{name} runs {systems} on {hosts} in two buildings", ja
 headline.azure: {en: "{name} runs {systems} on {hosts}, with Azure as its recovery site", ja: "{name}は{hosts}で{systems}を稼働し、Azure を災害対策に利用"}
 headline.backup: {en: "{name} runs {systems} on {hosts}, with an off-site backup", ja: "{name}は{hosts}で{systems}を稼働し、遠隔地にバックアップを保管"}
 headline.sites: {en: "{hosts} at {count} sites run {systems}", ja: "{count} サイトの{hosts}で{systems}を稼働"}
-headline.copies: {en: "{hosts} at {count} sites run {systems}, with copies kept at {name}", ja: "{count} サイトの{hosts}で{systems}を稼働し、{name}に複製を保持"}
+headline.copies: {en: "{hosts} at {count} sites run {systems}, with replicas at {name}", ja: "{count} サイトの{hosts}で{systems}を稼働し、{name}にレプリカを保持"}
 headline.refused: {en: "{status}: {name} cannot use {what}", ja: "{status}: {name}では{what}を使用できない"}
 headline.source: {en: "Source: {title}", ja: "出典: {title}"}
 headline.miss.refused: {en: "{status} for {name}: {what}", ja: "{status}: {what} ({name})"}
@@ -46,21 +46,21 @@ headline.miss.site-loss: {en: "{status}: {what} of {name} if a site is lost", ja
 headline.miss.building: {en: "{status}: {what} of {name} if a building is lost", ja: "{status}: 建物の被災時における{name}の{what}"}
 headline.miss.site-and-host: {en: "{status}: {what} of {name} if hosts fail after a site is lost", ja: "{status}: 被災後のホスト障害時における{name}の{what}"}
 headline.miss.isolation: {en: "{status}: {what} of {name} if the site is cut off", ja: "{status}: 回線断時における{name}の{what}"}
-headline.miss.corruption: {en: "{status}: {what} of {name} if data is destroyed", ja: "{status}: データ破損時における{name}の{what}"}
-headline.figures: {en: "(up to {time}, limit {limit})", ja: "(最大 {time}、許容値 {limit})"}
+headline.miss.corruption: {en: "{status}: {what} of {name} if data is corrupted", ja: "{status}: データ破損時における{name}の{what}"}
+headline.figures: {en: "(up to {time}, target {limit})", ja: "(最大 {time}、目標 {limit})"}
 measure.retention: {en: "backup retention", ja: "バックアップ保持期間"}
 measure.isolated-backup: {en: "backup isolation", ja: "バックアップの隔離"}
-measure.third-copy: {en: "third copy", ja: "第 3 拠点への複製"}
+measure.third-copy: {en: "extended replica", ja: "第 3 拠点への複製"}
 measure.recovery-points: {en: "recovery points", ja: "過去時点への復元"}
 measure.nodes-apart: {en: "nodes apart", ja: "ノードの分離"}
-measure.readable-secondaries: {en: "readable copies", ja: "読み取り用の複製"}
+measure.readable-secondaries: {en: "readable replicas", ja: "読み取り用の複製"}
 measure.encrypted-volumes: {en: "volume encryption", ja: "ボリューム暗号化"}
-measure.encrypted-replication: {en: "copy encryption", ja: "複製の暗号化"}
+measure.encrypted-replication: {en: "replica encryption", ja: "複製の暗号化"}
 measure.free-space: {en: "free space", ja: "空き容量"}
-measure.stated-answer: {en: "a stated answer", ja: "回答内容の反映"}
+measure.stated-answer: {en: "a given answer", ja: "回答内容の反映"}
 measure.survival: {en: "continued service", ja: "業務継続"}
-measure.rto: {en: "recovery time", ja: "復旧時間"}
-measure.rpo: {en: "data loss limit", ja: "データ損失"}
+measure.rto: {en: "RTO", ja: "RTO"}
+measure.rpo: {en: "RPO", ja: "RPO"}
 measure.quorum: {en: "quorum", ja: "クォーラム"}
 measure.memory: {en: "memory", ja: "メモリ容量"}
 measure.processors: {en: "processors", ja: "プロセッサ数"}
@@ -80,8 +80,8 @@ failure.switch: {en: "If a switch fails at {name}: {results}", ja: "{name}のス
 failure.disk: {en: "If a disk fails at {name}: {results}", ja: "{name}のディスク故障時: {results}"}
 failure.storage: {en: "If the storage fails at {name}: {results}", ja: "{name}のストレージ障害時: {results}"}
 failure.storage-of-one-place: {en: "If one storage fails at {name}: {results}", ja: "{name}の一方のストレージの障害時: {results}"}
-failure.domain-controller: {en: "If a controller fails at {name}: {results}", ja: "{name}の DC 1 台の障害時: {results}"}
-failure.corruption: {en: "If data at {name} is destroyed: {results}", ja: "{name}のデータ破損時: {results}"}
+failure.domain-controller: {en: "If a DC fails at {name}: {results}", ja: "{name}の DC 1 台の障害時: {results}"}
+failure.corruption: {en: "If data at {name} is corrupted: {results}", ja: "{name}のデータ破損時: {results}"}
 failure.isolation: {en: "If {name} is cut off: {results}", ja: "{name}の回線断時: {results}"}
 loss.site: {en: "If this site is lost", ja: "このサイトの被災時"}
 loss.buildings: {en: "If both buildings are lost", ja: "2 棟とも被災した場合"}
@@ -116,7 +116,7 @@ votes.yes: {en: "keeps quorum: {left} of {before} votes", ja: "クォーラム�
 votes.no: {en: "loses quorum: {left} of {before} votes", ja: "クォーラム喪失 ({before} 票中 {left} 票)"}
 votes.depends: {en: "may lose quorum", ja: "クォーラム喪失のおそれ"}
 aside.failure: {en: "In this failure", ja: "この障害での動作"}
-aside.time: {en: "back within {time}", ja: "{time}以内に復旧"}
+aside.time: {en: "down up to {time}", ja: "停止は最大 {time}"}
 
 role.main: {en: "main site", ja: "メイン サイト"}
 role.dr: {en: "recovery site", ja: "災害対策サイト"}
@@ -148,14 +148,14 @@ cores: {en: "{count} cores", ja: "{count} コア"}
 cores.one: {en: "1 core", ja: "1 コア"}
 each: {en: "each {size}", ja: "各 {size}"}
 sizes.various: {en: "sizes differ", ja: "規模はサイト別"}
-line: {en: "Line", ja: "回線"}
+line: {en: "WAN", ja: "回線"}
 line.local: {en: "LAN", ja: "LAN"}
 line.shared: {en: "shared", ja: "共用"}
-line.none: {en: "No line", ja: "回線なし"}
-line.various: {en: "Lines", ja: "各回線"}
-tag.owned: {en: "Owned", ja: "既存"}
+line.none: {en: "No link", ja: "回線なし"}
+line.various: {en: "WAN", ja: "各回線"}
+tag.owned: {en: "Existing", ja: "既設"}
 tag.new: {en: "New", ja: "新規"}
-tag.unknown: {en: "Owned?", ja: "有無未確認"}
+tag.unknown: {en: "Existing?", ja: "有無未確認"}
 storage.fc-san: {en: "FC storage", ja: "FC ストレージ"}
 storage.iscsi: {en: "iSCSI storage", ja: "iSCSI ストレージ"}
 storage.shared-sas: {en: "SAS storage", ja: "SAS ストレージ"}
@@ -183,7 +183,7 @@ note.witness.disk: {en: "Disk witness", ja: "ディスク監視"}
 note.witness.alternate-share: {en: "Alternate witness", ja: "代替クォーラム監視"}
 note.witness.vm: {en: "Witness VM", ja: "クォーラム監視用 VM"}
 note.witness.azure: {en: "Cloud witness in Azure", ja: "Azure のクラウド監視"}
-note.witness.third-place: {en: "Witness in a third place", ja: "第 3 の拠点のファイル共有監視"}
+note.witness.third-place: {en: "Witness at a third site", ja: "第 3 の拠点のファイル共有監視"}
 note.load-balancer: {en: "{count} load balancers", ja: "ロード バランサー {count} 台"}
 note.load-balancer.one: {en: "Load balancer", ja: "ロード バランサー 1 台"}
 note.load-balancer.azure: {en: "{count} load balancers in Azure", ja: "Azure のロード バランサー {count} 台"}
@@ -196,9 +196,9 @@ note.small-server.controller: {en: "Domain controller server", ja: "クラスタ
 note.small-server.shares: {en: "Witness server", ja: "クォーラム監視用サーバー"}
 note.small-server.controller-and-shares: {en: "Server for DC and witness", ja: "DC 兼クォーラム監視用サーバー"}
 note.small-server.controller-and-shares-in-vms: {en: "Server for DC and witness VMs", ja: "DC 兼クォーラム監視用サーバー"}
-note.small-server.third-place: {en: "Server in a third place", ja: "第 3 の拠点の共有用サーバー"}
+note.small-server.third-place: {en: "Server at a third site", ja: "第 3 の拠点の共有用サーバー"}
 note.witness-nas: {en: "Witness NAS or router", ja: "クォーラム監視用の NAS など"}
-note.witness-nas.third-place: {en: "NAS in a third place", ja: "第 3 の拠点の NAS"}
+note.witness-nas.third-place: {en: "NAS at a third site", ja: "第 3 の拠点の NAS"}
 note.usb-server: {en: "{count} USB device servers", ja: "USB デバイス サーバー {count} 台"}
 note.usb-server.one: {en: "USB device server", ja: "USB デバイス サーバー 1 台"}
 note.usb-server.third-place: {en: "{count} USB device servers off site", ja: "遠隔地の USB デバイス サーバー {count} 台"}
@@ -213,18 +213,18 @@ note.file-server.single: {en: "File server without a spare", ja: "単体のフ�
 note.replication-licence: {en: "Replication licence", ja: "複製ライセンス"}
 note.arbiter: {en: "Storage arbiter", ja: "ストレージのアービター"}
 note.storage-software: {en: "Virtual SAN software", ja: "仮想 SAN ソフトウェア"}
-note.arbiter.third-place: {en: "Storage arbiter in a third place", ja: "第 3 の拠点のアービター"}
+note.arbiter.third-place: {en: "Storage arbiter at a third site", ja: "第 3 の拠点のアービター"}
 note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 note.backup.third-place: {en: "Off-site backup", ja: "遠隔地バックアップ"}
 note.backup: {en: "Backup copy at another site", ja: "別サイトへのバックアップのコピー"}
 note.backup.held: {en: "Holds backup copies", ja: "他サイトのバックアップを保管"}
-note.backup-store: {en: "Backup store", ja: "バックアップ保管先"}
-note.backup-store.sized: {en: "Backup store, {size}", ja: "バックアップ保管先 {size}"}
+note.backup-store: {en: "Backup repository", ja: "バックアップ保存先"}
+note.backup-store.sized: {en: "Backup repository, {size}", ja: "バックアップ保存先 {size}"}
 note.line: {en: "Building link", ja: "建物間の回線"}
 note.line.up-to-1: {en: "Building link, round trip ≤ 1 ms", ja: "建物間の回線 (往復 1 ms 以下)"}
 note.line.up-to-5: {en: "Building link, round trip ≤ 5 ms", ja: "建物間の回線 (往復 5 ms 以下)"}
 note.line.more: {en: "Building link, round trip > 5 ms", ja: "建物間の回線 (往復 5 ms 超)"}
-note.sent-on: {en: "Third copy", ja: "拡張レプリカの保管先"}
+note.sent-on: {en: "Extended replica", ja: "拡張レプリカの保管先"}
 note.overleaf: {en: "More on other pages", ja: "続きは別ページ"}
 note.open: {en: "Choices still open", ja: "構成は未確定"}
 note.condition.planned: {en: "Condition: planned change", ja: "条件: 計画した変更の実施"}
@@ -233,11 +233,11 @@ note.condition.mirror: {en: "Condition: mirror support", ja: "条件: ミラー�
 note.condition.vendor-copy: {en: "Condition: vendor's support", ja: "条件: 複製製品のサポート確認"}
 note.condition.third-place: {en: "Condition: a place for the witness", ja: "条件: クォーラム監視用の第 3 拠点"}
 note.condition.controller-at-site: {en: "Condition: a domain controller", ja: "条件: ドメイン コントローラー"}
-note.condition.surviving-controller: {en: "Condition: a controller survives", ja: "条件: 被災後も使える DC"}
+note.condition.surviving-controller: {en: "Condition: a DC survives", ja: "条件: 被災後も使える DC"}
 note.condition.database: {en: "Condition: an unlisted database", ja: "条件: 対象外の DB の保護"}
 note.condition.outside-data: {en: "Condition: storage for outside data", ja: "条件: 仮想ディスク外のデータの格納先"}
 note.condition.settings: {en: "Condition: required settings", ja: "条件: 必要な設定の有効化"}
-note.condition.azure-line: {en: "Condition: a line to Azure", ja: "条件: Azure への回線"}
+note.condition.azure-line: {en: "Condition: a WAN link to Azure", ja: "条件: Azure への回線"}
 note.condition.servers: {en: "Condition: size of the servers", ja: "条件: 既設サーバーの仕様"}
 note.condition.storage: {en: "Condition: suitable storage", ja: "条件: 既設ストレージの仕様"}
 note.condition.witness: {en: "Condition: a witness", ja: "条件: クォーラム監視の構成"}
@@ -246,7 +246,7 @@ note.condition.networks: {en: "Condition: redundant adapters", ja: "条件: NIC 
 note.condition.replication: {en: "Condition: replication is set up", ja: "条件: レプリケーションの構成"}
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 
-method.controllers: {en: "redundant controllers", ja: "複数の DC で冗長化"}
+method.controllers: {en: "redundant DCs", ja: "複数の DC で冗長化"}
 method.availability-group: {en: "SQL availability group", ja: "SQL 可用性グループ"}
 method.dag: {en: "Exchange DAG", ja: "Exchange DAG"}
 method.several-servers: {en: "several servers", ja: "複数台構成"}
@@ -257,10 +257,10 @@ method.load-balancer: {en: "behind a load balancer", ja: "ロード バランサ
 method.host-cluster: {en: "restarts on another host", ja: "別のホストで再起動"}
 method.none: {en: "tied to one host", ja: "1 台のホストに固定"}
 method.added: {en: "added DC, AD replication", ja: "追加の DC (AD の複製あり)"}
-method.copy: {en: "a copy is kept here", ja: "複製を保持"}
-method.third-copy: {en: "third copy, not assessed", ja: "第 3 の複製 (評価対象外)"}
-method.copy-damaged: {en: "copy is damaged too", ja: "複製も破損"}
-method.copy-lost: {en: "copy not available", ja: "複製は利用不可"}
+method.copy: {en: "a replica is kept here", ja: "レプリカを保持"}
+method.third-copy: {en: "extended, not assessed", ja: "第 3 の複製 (評価対象外)"}
+method.copy-damaged: {en: "replica is damaged too", ja: "レプリカも破損"}
+method.copy-lost: {en: "replica not available", ja: "レプリカは利用不可"}
 method.not-judged: {en: "not assessed for this failure", ja: "この障害では評価対象外"}
 method.various: {en: "differs by system", ja: "システムごとに異なる"}
 method.in-doubt: {en: "may stay down", ja: "停止のおそれ"}
@@ -277,7 +277,7 @@ vms: {en: "{count} VMs", ja: "VM {count} 台"}
 vms.one: {en: "1 VM", ja: "VM 1 台"}
 vms.off: {en: "{count} VMs, off", ja: "{count} 台 (停止中)"}
 vms.off.one: {en: "1 VM, off", ja: "1 台 (停止中)"}
-vms.copies: {en: "{count} copies", ja: "複製 {count} 台"}
+vms.copies: {en: "{count} replicas", ja: "レプリカ {count} 台"}
 vms.replicas: {en: "{count} replicas", ja: "レプリカ {count} 台"}
 vms.replicas.one: {en: "1 replica", ja: "レプリカ 1 台"}
 data: {en: "data of {count} VMs", ja: "VM {count} 台分のデータ"}
@@ -300,14 +300,14 @@ copy.extended: {en: "Extended replica", ja: "拡張レプリカ"}
 copy.various: {en: "Several methods", ja: "複数の方式"}
 copy.interval.various: {en: "differs by system", ja: "システム別"}
 copy.interval: {en: "every {time}", ja: "{time}間隔"}
-copy.interval.open: {en: "interval not stated", ja: "間隔は未指定"}
+copy.interval.open: {en: "no interval given", ja: "間隔は未指定"}
 copy.deployed: {en: "at both ends", ja: "両方に配置"}
 copy.hours: {en: "every {count} h", ja: "{count} 時間ごと"}
 copy.synchronous: {en: "synchronous", ja: "同期"}
 copy.asynchronous: {en: "asynchronous", ja: "非同期"}
 copy.interrupted: {en: "interrupted", ja: "中断"}
 
-mark.met: {en: "No requirement is missed", ja: "未達の要件なし"}
+mark.met: {en: "No unmet requirement", ja: "未達の要件なし"}
 mark.met-if: {en: "Met with conditions", ja: "条件付き達成"}
 mark.not-met: {en: "Not met", ja: "要件未達"}
 mark.at-risk: {en: "At risk", ja: "リスクあり"}
@@ -315,6 +315,6 @@ mark.unknown: {en: "Unknown", ja: "判定不可"}
 mark.needs-site: {en: "Needs another site", ja: "他サイトに依存"}
 mark.needs-site.named: {en: "Needs {name}", ja: "{name}に依存"}
 mark.lost: {en: "Down or unusable", ja: "停止または利用不可"}
-remark.placement: {en: "Example placement. Times and limits: see the table", ja: "配置は例示。復旧時間と要件は別表を参照"}
+remark.placement: {en: "Example placement. RTO and RPO: see the table", ja: "配置は例示。復旧時間と要件は別表を参照"}
 remark.worst-case: {en: "Worst case for each system", ja: "システムごとに最悪の場合を表示"}
 remark.acts: {en: "Worst case for each system. An operator has to act", ja: "システムごとに最悪の場合。担当者の対応が必要"}

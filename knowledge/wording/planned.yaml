@@ -5,7 +5,7 @@ to: {en: "to {now}", ja: "{now}に"}
 ordered: {en: "{change}", ja: "{change}変更"}
 ordered.what: {en: "{what} {values}", ja: "{what}を{values}"}
 ordered.upgrade: {en: "an upgrade ({what})", ja: "増強 ({what})"}
-ordered.line: {en: "the faster line ({values})", ja: "回線の増速 ({values})"}
+ordered.line: {en: "the faster WAN link ({values})", ja: "回線の増速 ({values})"}
 word: {en: "“{value}”", ja: "「{value}」"}
 unit.replica_mbps: &mbps {en: "{value} Mbps", ja: "{value} Mbps"}
 unit.offsite.azure_mbps: *mbps
@@ -18,13 +18,13 @@ task: {en: "Change “{what}” of {who} {change}.", ja: "{who}の「{what}」�
 done: {en: "“{what}” of {who} is changed {change}", ja: "{who}の「{what}」を{change}変更する"}
 done.and: {en: "{one} and {other}", ja: "{one}とともに、{other}"}
 done.counted: {en: "the {count} planned changes are made", ja: "計画した {count} 件の変更を実施する"}
-task.link: {en: "Change “{what}” of the line between {who} {change}.", ja: "{who}の間の回線の「{what}」を{change}変更する。"}
-done.link: {en: "“{what}” of the line between {who} is changed {change}", ja: "{who}の間の回線の「{what}」を{change}変更する"}
-task.replica_mbps: {en: "Raise the line between {who} {change}.", ja: "{who}の間の回線を{change}増速する。"}
-done.replica_mbps: {en: "the line between {who} is raised {change}", ja: "{who}の間の回線を{change}増速する"}
-done.replica_mbps.only: {en: "the line is raised {change}", ja: "回線を{change}増速する"}
-task.offsite.azure_mbps: {en: "Raise the line from {who} to Azure {change}.", ja: "{who}から Azure への回線を{change}増速する。"}
-done.offsite.azure_mbps: {en: "the line from {who} to Azure is raised {change}", ja: "{who}から Azure への回線を{change}増速する"}
+task.link: {en: "Change “{what}” of the WAN link between {who} {change}.", ja: "{who}の間の回線の「{what}」を{change}変更する。"}
+done.link: {en: "“{what}” of the WAN link between {who} is changed {change}", ja: "{who}の間の回線の「{what}」を{change}変更する"}
+task.replica_mbps: {en: "Upgrade the WAN link between {who} {change}.", ja: "{who}の間の回線を{change}増速する。"}
+done.replica_mbps: {en: "the WAN link between {who} is upgraded {change}", ja: "{who}の間の回線を{change}増速する"}
+done.replica_mbps.only: {en: "the WAN link is upgraded {change}", ja: "回線を{change}増速する"}
+task.offsite.azure_mbps: {en: "Upgrade the WAN link from {who} to Azure {change}.", ja: "{who}から Azure への回線を{change}増速する。"}
+done.offsite.azure_mbps: {en: "the WAN link from {who} to Azure is upgraded {change}", ja: "{who}から Azure への回線を{change}増速する"}
 task.host_memory: {en: "Raise the memory for VMs in each host at {who} {change}.", ja: "{who}の各ホストの仮想マシン用メモリを{change}増設する。"}
 done.host_memory: {en: "the memory for VMs in each host at {who} is raised {change}", ja: "{who}の各ホストの仮想マシン用メモリを{change}増設する"}
 task.host_installed_memory: {en: "Raise the installed memory of each host at {who} {change}.", ja: "{who}の各ホストの搭載メモリを{change}増設する。"}
@@ -56,4 +56,4 @@ title: {en: To change, ja: 変更するもの}
 step: {en: Planned change, ja: 計画した変更}
 no-spare: {en: "{mbps} Mbps leaves hardly any bandwidth to spare.", ja: "{mbps} Mbps では、帯域幅にほとんど余裕がない。"}
 stated: {en: "{value} (planned: {planned})", ja: "{value} (変更後: {planned})"}
-not-stated: {en: Not stated, ja: 記入なし}
+not-stated: {en: Not specified, ja: 未指定}

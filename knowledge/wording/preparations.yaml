@@ -1,8 +1,8 @@
 # What has to be arranged beside the order, as plain text.
-second-array: {en: "Buy a second storage system for {sites}; the copy at the other location needs it.", ja: "{sites}では、もう一方の建物に複製を置くため、2 台目のストレージ装置を購入する。"}
+second-array: {en: "Buy a second storage system for {sites}; replication to the other location needs it.", ja: "{sites}では、もう一方の建物にレプリカを置くため、2 台目のストレージ装置を購入する。"}
 mirror: {en: "Have the vendor confirm that the storage systems of {sites} can replicate, and how they fail over.", ja: "{sites}の筐体間ミラーについて、対応機種と切り替え方法をベンダーに確認する。"}
 vendor-copy: {en: "Have the vendor of the replication product at {sites} confirm the releases, the interval and the way of failover.", ja: "{sites}の複製製品について、対応バージョン、複製の間隔、切り替え方法をベンダーに確認する。"}
-third-place: {en: "For the quorum witness of {sites}, choose a third location that each of the other two reaches by its own line.", ja: "{sites}のクォーラム監視の設置場所として、2 つの拠点から別々の回線で接続できる第 3 の拠点を選定する。"}
+third-place: {en: "For the quorum witness of {sites}, choose a third location that each of the other two reaches by its own WAN link.", ja: "{sites}のクォーラム監視の設置場所として、2 つの拠点から別々の回線で接続できる第 3 の拠点を選定する。"}
 restore-hosts: {en: "Agree with a supplier on replacement hosts and storage for a disaster at {sites}; they are not on the order list.", ja: "{sites}の被災後に使う代替のホストとストレージは調達品に含まないため、調達先と事前に取り決める。"}
 backup: {en: "Confirm that the off-site backup at {sites} can back up Hyper-V.", ja: "{sites}の遠隔地バックアップで、Hyper-V の仮想マシンを取得できることを確認する。"}
 exists: {en: "Confirm that this is already in place, or add it to the order: {whom}.", ja: "{whom}の有無を確認し、なければ調達品に加える。"}

@@ -39,10 +39,10 @@ why.restart:
 why.conditional: {en: It meets what the designs without its condition miss., ja: この前提条件がない案では満たせない要件を満たすため}
 why.deployments: {en: "Fewer systems need a second server than in the next one.", ja: "サーバーの追加が必要なシステムが次の案よりも少ないため"}
 why.as-answered: {en: It is the best design that the present answers allow., ja: 現在の回答の範囲で最も適した構成であるため}
-why.offered: {en: It depends on something that the answers do not state., ja: 回答にない条件を前提とするため}
-why.one-stretched-cluster: {en: "It turns the two sites into one cluster, which the answers do not state.", ja: 回答では別々の 2 つのサイトを、1 つのクラスターにまとめる案であるため}
-why.replica-building: {en: "It treats the two buildings as two sites, which the answers do not state.", ja: 回答では 1 つのサイトである 2 つの建物を、別々のサイトとして扱う案であるため}
-why.one-campus: {en: "A campus cluster needs a round trip of 1 ms or less, and the answers state only up to 5 ms.", ja: キャンパス クラスターには 1 ms 以下の往復遅延が必要だが、回答は 5 ms 以下にとどまるため}
+why.offered: {en: It depends on something that the answers do not specify., ja: 回答にない条件を前提とするため}
+why.one-stretched-cluster: {en: "It turns the two sites into one cluster, which the answers do not specify.", ja: 回答では別々の 2 つのサイトを、1 つのクラスターにまとめる案であるため}
+why.replica-building: {en: "It treats the two buildings as two sites, which the answers do not specify.", ja: 回答では 1 つのサイトである 2 つの建物を、別々のサイトとして扱う案であるため}
+why.one-campus: {en: "A campus cluster needs a round trip of 1 ms or less, and the answers specify only up to 5 ms.", ja: キャンパス クラスターには 1 ms 以下の往復遅延が必要だが、回答は 5 ms 以下にとどまるため}
 why.clusters: {en: It needs fewer clusters than the next one., ja: クラスターの数が次の案よりも少ないため}
 why.equipment: {en: It needs less equipment besides the hosts than the next one., ja: ホスト以外に必要な機器が次の案よりも少ないため}
 why.warnings: {en: It has fewer warnings than the next one., ja: 警告が次の案よりも少ないため}
@@ -64,7 +64,7 @@ wished: {en: "{option} (preference)", ja: "{option} (希望)"}
 # What running a variant asks of people, by the record that says it at length.
 operation.s2d-is-run-by-the-team-of-the-hosts: {en: the host team also operates the storage, ja: ホストの担当者がストレージも運用}
 operation.san-is-run-beside-the-hosts: {en: operation of the storage system, ja: ストレージ装置の運用}
-operation.replica-is-failed-over-by-hand: {en: manual start of the replicas after a host failure, ja: ホスト障害時のレプリカの手動起動}
+operation.replica-is-failed-over-by-hand: {en: manual failover after a host failure, ja: ホスト障害時の手動フェールオーバー}
 operation.virtual-san-is-the-vendors: {en: operation of the virtual SAN, ja: 仮想 SAN の運用}
 operation.lost-host-is-replaced-and-restored: {en: "a restore to a replacement host after a failure", ja: "障害時の代替ホストへの復元"}
 reasons: {en: Reasons in detail, ja: 理由の詳細}
@@ -93,15 +93,15 @@ no-growth:
   en: "No growth is planned, and {cluster} is sized with only {headroom} % to spare. Enter the expected growth before ordering."
   ja: "増加を見込んでいないため、{cluster}の余裕は {headroom} % しかない。発注の前に、想定する増加率を入力する。"
 side-by-side: {en: Side by side, ja: 構成案の比較}
-as-stated: {en: The stated platform, ja: 指定された基盤}
+as-stated: {en: The specified platform, ja: 指定された基盤}
 status.met: {en: meets the requirements, ja: 要件を満たす}
 status.met-if: {en: meets the requirements with conditions, ja: 条件付きで要件を満たす}
 status.at-risk: {en: may miss a requirement, ja: 要件を満たせないおそれがある}
 status.not-met: {en: misses a requirement, ja: 満たせない要件がある}
 status.unknown: {en: cannot be assessed yet, ja: まだ判定できない}
-row.verdict: {en: Verdict, ja: 採否}
+row.verdict: {en: Decision, ja: 採否}
 row.status: {en: Assessment, ja: 判定}
-row.outage: {en: Longest outage, ja: 最長の停止時間}
+row.outage: {en: Longest downtime, ja: 最長の停止時間}
 row.cost: {en: Cost, ja: 費用}
 outage.host-loss: {en: "{time} when a host fails", ja: "ホスト障害時は{time}"}
 outage.site-loss: {en: "{time} when a site is lost", ja: "サイト被災時は{time}"}
@@ -130,17 +130,17 @@ cost.drives: {en: data drives in the hosts, ja: ホスト内蔵のデータ用�
 cost.storage-system: {en: "{count} storage systems", ja: "ストレージ装置 {count} 台"}
 cost.storage-system.one: {en: a storage system, ja: ストレージ装置 1 台}
 cost.fc-switches: {en: Fibre Channel switches, ja: FC スイッチ}
-cost.clusters: {en: "{count} clusters to operate", ja: "クラスター {count} 個の運用"}
-cost.clusters.one: {en: a cluster to operate, ja: クラスター 1 個の運用}
+cost.clusters: {en: "{count} clusters to operate", ja: "運用するクラスター {count} 組"}
+cost.clusters.one: {en: a cluster to operate, ja: 運用するクラスター 1 組}
 cost.price: {en: "{count} by your prices", ja: "費用 {count} (入力された単価による)"}
 advantage.restart: {en: automatic restart after a host failure, ja: ホスト障害時の自動再起動}
 advantage.building: {en: automatic restart after the loss of a building, ja: 建物の被災時の自動再起動}
-advantage.copy: {en: a copy outside the cluster, ja: クラスター外の複製}
-advantage.preference: {en: the stated preference or exception, ja: 指定された希望や例外の反映}
+advantage.copy: {en: a replica outside the cluster, ja: クラスター外のレプリカ}
+advantage.preference: {en: the specified preference or exception, ja: 指定された希望や例外の反映}
 takes.second-building: {en: "a second building, with a round trip of 1 ms or less", ja: 往復遅延 1 ms 以下で接続した 2 つ目の建物}
 takes.one-campus: {en: "a round trip of 1 ms or less, and the two sites to be run as one site with two buildings", ja: 往復遅延が 1 ms 以下であること (2 つのサイトを、建物が 2 つある 1 つのサイトとして扱う)}
 takes.one-stretched-cluster: {en: "the two sites to be run as one site with two locations", ja: 2 つのサイトを、設置場所が 2 か所ある 1 つのサイトとして扱うこと}
-takes.replica-building: {en: "a failover by hand, and the second building to be run as a recovery site with hosts of its own", ja: 手動でのフェールオーバー (2 つ目の建物を、専用のホストを置く復旧サイトとして扱う)}
+takes.replica-building: {en: "manual failover, and the second building to be run as a recovery site with hosts of its own", ja: 手動フェールオーバー (2 つ目の建物を、専用のホストを置く復旧サイトとして扱う)}
 join.one-campus: {en: "form one campus cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのキャンパス クラスターを構成する"}
 join.one-stretched-cluster: {en: "form one stretched cluster over {first} and {second}", ja: "{first}と{second}にまたがる 1 つのストレッチ クラスターを構成する"}
 join.takes: {en: "It takes: {what}.", ja: "必要な条件: {what}。"}
@@ -150,9 +150,9 @@ join.barred: {en: "One cluster over {first} and {second} is not offered: a site 
 join.hosts: {en: "{count} identical hosts in each location", ja: "同じ構成のホスト (各拠点に {count} 台)"}
 join.campus: {en: "one Storage Spaces Direct pool with the Datacenter edition, and a round trip of 1 ms or less", ja: Datacenter エディションの記憶域スペース ダイレクトと 1 ms 以下の往復遅延}
 join.storage-replica: {en: "an array in each location, mirrored synchronously by Storage Replica with the Datacenter edition", ja: 記憶域レプリカ (Datacenter エディション) で同期する各拠点のストレージ装置}
-join.array: {en: "an array in each location, mirrored synchronously by the arrays with automatic failover", ja: 同期レプリケーションと自動切り替えに対応した各拠点のストレージ装置}
+join.array: {en: "an array in each location, mirrored synchronously by the arrays with automatic failover", ja: 同期レプリケーションと自動フェールオーバーに対応した各拠点のストレージ装置}
 join.array-active: {en: "an array in each location, writable at both, and their arbiter", ja: アクティブ/アクティブに対応した各拠点のストレージ装置とアービター}
-join.line: {en: "a line with a round trip of 5 ms at most", ja: 往復遅延が 5 ms 以下の回線}
+join.line: {en: "a link with a round trip of 5 ms at most", ja: 往復遅延が 5 ms 以下の回線}
 join.network: {en: "addresses of the VMs that work in both locations", ja: どちらの拠点でも使える仮想マシンの IP アドレス}
 takes.round-trip: {en: a round trip of 1 ms or less between the buildings, ja: 建物間の往復遅延が 1 ms 以下であること}
 takes.witness: {en: a witness at a third location, ja: 第 3 の拠点に置くクォーラム監視}

@@ -14,7 +14,7 @@ section.variants: {en: "Designs compared", ja: "構成案の比較"}
 section.order: {en: Order list, ja: 調達品}
 section.alternatives: {en: "Settings not taken", ja: "採用しなかった設定"}
 section.scope: {en: What the design covers, ja: 対象システム}
-section.refused: {en: What cannot be built as stated, ja: 指定どおりに構成できない項目}
+section.refused: {en: What cannot be built as specified, ja: 指定どおりに構成できない項目}
 section.preparations: {en: To arrange beforehand, ja: 事前に手配する事項}
 section.unchecked: {en: Not checked, ja: 未確認の事項}
 section.failures: {en: What each failure does, ja: 障害時の動作}
@@ -26,20 +26,20 @@ engineer: {en: Notes for the engineer, ja: 構築担当者向けの補足資料}
 
 campus: {en: "mirror across both locations (campus cluster)", ja: "建物間のミラー (キャンパス クラスター)"}
 section.upgrade: {en: Upgrade of the hosts, ja: ホストのアップグレード}
-no-sizes: {en: "The sizes of the VMs are not stated, so the capacity is not calculated.", ja: "仮想マシンのサイズが提示されていないため、容量は算定していない。"}
-no-rows: {en: No requirement is stated that could be checked., ja: 判定の対象となる要件は提示されていない。}
+no-sizes: {en: "The sizes of the VMs are not specified, so the capacity is not calculated.", ja: "仮想マシンのサイズが指定されていないため、容量は算定していない。"}
+no-rows: {en: No requirement is specified that could be checked., ja: 判定の対象となる要件は指定されていない。}
 
 decided: {en: "{what}: {option}", ja: "{what}: {option}"}
 source.basis: {en: "(based on {marks})", ja: "(根拠: {marks})"}
 source.inferred: {en: "(inferred from {marks})", ja: "(出典 {marks}からの推定)"}
 source.unconfirmed: {en: "(to be confirmed; see {marks})", ja: "(要確認。参考: {marks})"}
-as-wished: {en: "This option was selected expressly.", ja: "この選択肢を明示的に指定している。"}
+as-wished: {en: "This option was specified.", ja: "この選択肢を明示的に指定している。"}
 displaced: {en: "The requested “{option}” is not taken. {why}", ja: "希望のあった「{option}」は採用しない。{why}"}
 without-effect: {en: "Asked for, but without effect in this design: {items}.", ja: "希望または計画のうち、本設計では該当しないもの: {items}。"}
 no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
 if-open: {en: Whether this applies depends on an open question., ja: 該当するかどうかは、未回答の質問による。}
-no-guest-storage: {en: No storage that these guests could share has been named., ja: ゲスト間で共有できるストレージが提示されていない。}
-no-cluster: {en: "This site does without a host cluster.", ja: "このサイトでは、ホスト クラスターを構成しない。"}
+no-guest-storage: {en: No storage that these guests could share has been named., ja: ゲスト間で共有できるストレージが指定されていない。}
+no-cluster: {en: "This site has no host cluster.", ja: "このサイトでは、ホスト クラスターを構成しない。"}
 no-cluster.met: {en: No requirement here calls for a host cluster., ja: ホスト クラスターを必要とする要件がない。}
 no-cluster.cost: {en: "One would need shared storage, which has to be bought and operated.", ja: クラスターにすると、共有ストレージの調達と運用が必要になる。}
 not-proposed: {en: not proposed, ja: 提案しない}
@@ -80,28 +80,28 @@ each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 question.survive.site.campus: {en: Survive the loss of one location, ja: 一方の設置場所の被災への備え}
 question.instances: {en: "VMs at this site", ja: "このサイトの仮想マシンの台数"}
 question.depends_on: {en: "Depends on", ja: "依存先"}
-question.replica_mbps: {en: "Usable bandwidth of the line (Mbps)", ja: "回線の使用可能な帯域幅 (Mbps)"}
-load.left-out: {en: "No memory is stated for {whom}, so the real use is higher.", ja: "{whom}はメモリの記入がないため、実際の使用率はこれより高くなる。"}
-load.no-hosts: {en: "The size of the hosts is not stated, so their use is not calculated.", ja: "ホストのサイズが提示されていないため、使用率は算定していない。"}
-space.left-out: {en: "No disk size is stated for {whom}.", ja: "{whom}は、ディスク容量の記入がないため含まない。"}
+question.replica_mbps: {en: "Usable bandwidth of the WAN link (Mbps)", ja: "回線の使用可能な帯域幅 (Mbps)"}
+load.left-out: {en: "No memory is specified for {whom}, so the real use is higher.", ja: "{whom}はメモリの記入がないため、実際の使用率はこれより高くなる。"}
+load.no-hosts: {en: "The size of the hosts is not specified, so their use is not calculated.", ja: "ホストのサイズが指定されていないため、使用率は算定していない。"}
+space.left-out: {en: "No disk size is specified for {whom}.", ja: "{whom}は、ディスク容量の記入がないため含まない。"}
 assumed.survive.host.yes: {en: "Service has to be restored on another host when a host fails.", ja: "ホストの障害時には、別のホストで復旧する必要がある。"}
 assumed.survive.site.no: {en: "Service need not survive the loss of the site.", ja: "サイトの被災時の業務継続は求めない。"}
 assumed.survive.site.yes: {en: "Service has to survive the loss of the site.", ja: "災害対策の対象に含める。"}
-assumed.survive.no: {en: "Failures inside a guest, or maintenance, need no protection beyond the stated requirements.", ja: "ゲスト内の障害や保守に対しては、提示された要件以上の対策を求めない。"}
-assumed.tolerated.outage: {en: "The outage allowed when a host fails (RTO) is {value}.", ja: "ホスト障害時の目標復旧時間 (RTO) は {value}とする。"}
-assumed.tolerated.loss: {en: "The data loss allowed when a host fails (RPO) is {value}.", ja: "ホスト障害時の目標復旧時点 (RPO) は {value}とする。"}
+assumed.survive.no: {en: "Failures inside a guest, or maintenance, need no protection beyond the specified requirements.", ja: "ゲスト内の障害や保守に対しては、指定された要件以上の対策を求めない。"}
+assumed.tolerated.outage: {en: "The RTO for a host failure is {value}.", ja: "ホスト障害時の目標復旧時間 (RTO) は {value}とする。"}
+assumed.tolerated.loss: {en: "The RPO for a host failure is {value}.", ja: "ホスト障害時の目標復旧時点 (RPO) は {value}とする。"}
 assumed.tolerated.loss.0: {en: "No data may be lost when a host fails.", ja: "ホスト障害時のデータ損失は許容しない。"}
-assumed.disaster.outage: {en: "The outage allowed after a disaster (RTO) is {value}.", ja: "被災時の目標復旧時間 (RTO) は {value}とする。"}
-assumed.disaster.loss: {en: "The data loss allowed in a disaster (RPO) is {value}.", ja: "被災時の目標復旧時点 (RPO) は {value}とする。"}
+assumed.disaster.outage: {en: "The RTO for a disaster is {value}.", ja: "被災時の目標復旧時間 (RTO) は {value}とする。"}
+assumed.disaster.loss: {en: "The RPO for a disaster is {value}.", ja: "被災時の目標復旧時点 (RPO) は {value}とする。"}
 assumed.disaster.loss.0: {en: "No data may be lost in a disaster.", ja: "被災時のデータ損失は許容しない。"}
-assumed.tolerated.outage.no-limit: {en: "There is no limit on the outage when a host fails.", ja: "ホスト障害時の停止時間に、上限の指定はない。"}
-assumed.tolerated.loss.no-limit: {en: "There is no limit on the data lost when a host fails.", ja: "ホスト障害時のデータ損失に、上限の指定はない。"}
-assumed.disaster.outage.no-limit: {en: "There is no limit on the outage after a disaster.", ja: "被災時の停止時間に、上限の指定はない。"}
-assumed.disaster.loss.no-limit: {en: "There is no limit on the data lost in a disaster.", ja: "被災時のデータ損失に、上限の指定はない。"}
+assumed.tolerated.outage.no-limit: {en: "There is no RTO for a host failure.", ja: "ホスト障害時の RTO は未指定である。"}
+assumed.tolerated.loss.no-limit: {en: "There is no RPO for a host failure.", ja: "ホスト障害時の RPO は未指定である。"}
+assumed.disaster.outage.no-limit: {en: "There is no RTO for a disaster.", ja: "被災時の RTO は未指定である。"}
+assumed.disaster.loss.no-limit: {en: "There is no RPO for a disaster.", ja: "被災時の RPO は未指定である。"}
 assumed.shared_storage.no: {en: "There is no other shared storage to reuse.", ja: "ほかに流用できる共有ストレージはない。"}
 assumed.guest_storage.no: {en: "The guests have no shared disks besides what this design names.", ja: "本書に記載したもののほかに、ゲスト間で共有できるディスクはない。"}
-assumed.witness.azure.no: {en: "Azure was not stated for the witness, so it is not used for that.", ja: "クォーラム監視には Azure の指定がないため、使用しない。"}
-assumed.witness.two_places.no: {en: "The hosts of a site stand in one building.", ja: "同じサイトのホストは、すべて 1 つの建物に設置する。"}
+assumed.witness.azure.no: {en: "No cloud witness is available.", ja: "クラウド監視は利用できない。"}
+assumed.witness.two_places.no: {en: "The hosts of a site are in one building.", ja: "同じサイトのホストは、すべて 1 つの建物に設置する。"}
 assumed.witness.share.outside: {en: "A server outside the cluster can hold the witness share.", ja: "クォーラム監視用の共有を置けるサーバーが、クラスターの外にある。"}
 assumed.round_trip.more: {en: "The round trip between the sites takes more than 5 ms.", ja: "サイト間の往復遅延は 5 ms を超える。"}
 assumed.connected.yes: {en: "The hosts of the sites can reach each other.", ja: "各サイトのホストは、相互に通信できる。"}
@@ -109,14 +109,14 @@ assumed.trust.same-domain: {en: "The hosts of all sites belong to one domain.", 
 assumed.host_trust.same-domain: {en: "All hosts belong to one domain.", ja: "すべてのホストは、同じドメインに参加する。"}
 assumed.host_processors.same: {en: "All hosts have processors of one vendor and generation.", ja: "ホストのプロセッサは、メーカーも世代も同じである。"}
 assumed.host_partners.yes: {en: "There are at least two hosts of each processor vendor.", ja: "ホストは、プロセッサのメーカーごとに 2 台以上ある。"}
-assumed.standing.no: {en: "The hosts are built anew.", ja: "ホストは新規に構築する。"}
+assumed.standing.no: {en: "The hosts are newly built.", ja: "ホストは新規に構築する。"}
 assumed.adapters.no-limit: {en: "Each host can get as many network ports as it needs.", ja: "各ホストには、必要な数の NIC ポートを搭載できる。"}
 assumed.guests_use_iscsi.no: {en: "No guest connects to iSCSI storage itself.", ja: "ゲスト OS から iSCSI ストレージに直接は接続しない。"}
 assumed.deployment.standalone: {en: "The product's own clustering or replication is not in use.", ja: "製品独自のクラスターや複製の機能は使用していない。"}
 assumed.instances.no-limit: {en: "Further VMs may be added.", ja: "必要であれば、仮想マシンを追加できる。"}
 assumed.cluster_aware.no: {en: "The application has no support for failover clustering.", ja: "アプリケーションは、フェールオーバー クラスターに対応していない。"}
-assumed.stateful.yes: {en: "The applications keep data on their servers, so load balancing cannot replace a restart.", ja: "アプリケーションはサーバー内にデータを保持するため、負荷分散だけでは代替できない。"}
-assumed.stateful.no: {en: "The servers keep no data of their own, so only the data of systems that they need counts as lost.", ja: "サーバー内にデータを保持しないため、データ損失は依存先のシステムの分だけを計上する。"}
+assumed.stateful.yes: {en: "The applications are stateful, so load balancing cannot replace a restart.", ja: "アプリケーションはステートフルのため、負荷分散だけでは代替できない。"}
+assumed.stateful.no: {en: "The servers are stateless, so only their dependencies can lose data.", ja: "サーバーはステートレスのため、データ損失は依存先のシステムの分だけを計上する。"}
 assumed.shared-in-guests: {en: "The exception is the shared data of {whom}, which is backed up inside the guests.", ja: "ただし、{whom}の共有データは、ゲスト OS 内でバックアップする。"}
 assumed.machine_backup.from-host: {en: "A backup product, which is not part of this design, backs up the VMs from the hosts.", ja: "仮想マシンは、別途用意するバックアップ製品でホスト側からバックアップする。"}
 assumed.offsite.no: {en: "No cloud service or off-site backup is used beyond those in this document.", ja: "本書に記載したもののほかに、クラウドや遠隔地バックアップは使用しない。"}
@@ -144,12 +144,12 @@ assumed.host_edition.datacenter: {en: "The hosts run the Datacenter edition.", j
 assumed.places.replication.none: {en: "No storage system replicates between the two locations.", ja: "2 か所の間で、筐体間ミラーは行わない。"}
 assumed.persistent_reservation.yes: {en: "The storage supports the SCSI-3 persistent reservations that a cluster needs.", ja: "ストレージは、クラスターに必要な SCSI-3 の永続的予約に対応している。"}
 assumed.gpu.none: {en: "No VM uses a GPU.", ja: "仮想マシンは GPU を使用しない。"}
-assumed.second_copy.other_host.yes: {en: "A copy at the same site is allowed, should the design need one.", ja: "必要であれば、同じサイト内に複製を置くことを認める。"}
-assumed.second_copy.back_to.latest: {en: "The copy need only hold the latest state, not earlier recovery points.", ja: "複製は最新の状態だけを保持すればよく、過去の時点に戻す必要はない。"}
-assumed.second_copy.shared_disks.no: {en: "The replication product copies no VHD Set or shared VHDX.", ja: "複製製品は、VHD セットと共有 VHDX を複製しない。"}
+assumed.second_copy.other_host.yes: {en: "A replica at the same site is allowed, should the design need one.", ja: "必要であれば、同じサイト内にレプリカを置くことを認める。"}
+assumed.second_copy.back_to.latest: {en: "The replica need only hold the latest state, not earlier recovery points.", ja: "レプリカは最新の状態だけを保持すればよく、過去の時点に戻す必要はない。"}
+assumed.second_copy.shared_disks.no: {en: "The replication product replicates no VHD Set or shared VHDX.", ja: "複製製品は、VHD セットと共有 VHDX を複製しない。"}
 assumed.virtual_san.copies.2: {en: "The virtual SAN keeps two copies of the data.", ja: "仮想 SAN のコピー数は 2 である。"}
 assumed.second_copy.data.virtual-disks: {en: "All data of the VMs is on virtual hard disks.", ja: "仮想マシンのデータは、すべて仮想ハード ディスクに置く。"}
-assumed.second_copy.third_place.no: {en: "No copy is needed at a third site.", ja: "3 つ目の拠点への複製は求めない。"}
+assumed.second_copy.third_place.no: {en: "No replica is needed at a third site.", ja: "3 つ目の拠点への複製は求めない。"}
 assumed.replication_encryption.no: {en: "The replication traffic need not be encrypted.", ja: "レプリケーションの通信の暗号化は求めない。"}
 assumed.guest_system: {en: "The guests run {value}.", ja: "ゲスト OS は{value}である。"}
 assumed.product_release: {en: "The release is {value}.", ja: "バージョンは{value}である。"}

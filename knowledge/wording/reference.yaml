@@ -16,8 +16,8 @@ lead.networks:
   en: "The networks of a host cluster on {release}, if each has its own adapters and both hosts and guests use iSCSI. With fewer adapters, networks can share them."
   ja: "{release}のホスト クラスターで、用途ごとに NIC を分け、ホストとゲストの両方が iSCSI を使用する場合の構成である。NIC が少ない場合は、複数のネットワークで共用できる。"
 lead.combining:
-  en: "A guest cluster can run on a host cluster, but the sources disagree on whether it should. The house rule of a design decides which view counts; its default is “{default}”. Neither view rules the combination out."
-  ja: "ゲスト クラスターはホスト クラスターと併用できるが、推奨するかどうかは出典によって異なる。どちらの見解を採るかは設計の社内基準で指定する (既定は「{default}」)。どちらの見解でも、併用自体は可能である。"
+  en: "A guest cluster can run on a host cluster, but the sources disagree on whether it should. A setting of the design decides which view counts; its default is “{default}”. Neither view rules the combination out."
+  ja: "ゲスト クラスターはホスト クラスターと併用できるが、推奨するかどうかは出典によって異なる。どちらの見解を採るかは設計方針で指定する (既定は「{default}」)。どちらの見解でも、併用自体は可能である。"
 column.product: {en: Product, ja: 製品}
 column.method: {en: Method, ja: 方式}
 column.support: {en: Support, ja: サポート}
@@ -31,8 +31,8 @@ column.network_role: {en: Cluster role, ja: クラスターでの役割}
 column.purpose: {en: Purpose, ja: 用途}
 column.view: {en: View, ja: 見解}
 column.source: {en: Source, ja: 出典}
-column.house-rule: {en: House rule, ja: 社内基準}
-column.verdict: {en: Verdict, ja: 判定}
+column.house-rule: {en: Design policy, ja: 設計方針}
+column.verdict: {en: Result, ja: 判定}
 support.supported: {en: supported, ja: サポート対象}
 support.conditional: {en: conditional, ja: 条件付き}
 support.not-supported: {en: not supported, ja: 対象外}

@@ -1,11 +1,11 @@
 # What cannot be done as it was stated: in the summary of the report and on the first screen.
 line: {en: "{names}: {what}.", ja: "{names}: {what}。"}
-way-out: {en: "Solution: {said}", ja: "対応案: {said}"}
+way-out: {en: "Fix: {said}", ja: "対応案: {said}"}
 other-way: {en: "Alternative: {said}", ja: "代替案: {said}"}
 wished: {en: "{what}: the preferred option, {option}, {verdict}", ja: "{what}: 希望された「{option}」は{verdict}"}
 planned: {en: "{what}: {option}, as planned, {verdict}", ja: "{what}: 計画された「{option}」は{verdict}"}
-found: {en: "{what}: {option}, as in operation, {verdict}", ja: "{what}: 稼働中の構成である「{option}」は{verdict}"}
-stated: {en: "{what}: {option}, required by the stated deployment, {verdict}", ja: "{what}: 指定された導入構成に必要な「{option}」は{verdict}"}
+found: {en: "{what}: {option}, as it exists today, {verdict}", ja: "{what}: 既設の構成である「{option}」は{verdict}"}
+stated: {en: "{what}: {option}, required by the specified deployment, {verdict}", ja: "{what}: 指定された導入構成に必要な「{option}」は{verdict}"}
 verdict.not-supported: {en: is not supported, ja: サポート対象外である}
 verdict.not-applicable: {en: is not possible here, ja: 本構成では使用できない}
 verdict.insufficient: {en: does not meet the requirements, ja: 要件を満たさない}
@@ -19,7 +19,7 @@ still-discouraged: {en: "Even if it could be built, it would be discouraged. {sa
 against: {en: "Reason against “{option}”: {said}", ja: "「{option}」を採用できない理由: {said}"}
 fallback: {en: "The closest option is “{option}” (not met: {missed}).", ja: "次善の選択肢は「{option}」である (満たさない要件: {missed})。"}
 without-parent: {en: "It needs “{parent}”, which this design does not use.", ja: "前提となる「{parent}」を採用していない。"}
-no-cluster: {en: "It takes a host cluster, which is not possible here.", ja: "ホスト クラスターが必要であるが、本構成では構築できない。"}
+no-cluster: {en: "It needs a host cluster, which is not possible here.", ja: "ホスト クラスターが必要であるが、本構成では構築できない。"}
 no-storage: {en: "The design names no storage that the hosts could share.", ja: "ホスト間で共有できるストレージが指定されていない。"}
 # The first sentence on a refusal, by topic and option or by kind. The rule's own sentence follows it.
 lead.option: {en: "{whom} cannot use “{option}”.", ja: "{whom}では「{option}」を使用できない。"}
@@ -30,6 +30,6 @@ lead.guest_layer.guest-cluster: {en: "{whom} cannot run as a guest cluster.", ja
 lead.platform.host-cluster: &no_cluster {en: "The hosts at {whom} cannot form a cluster.", ja: "{whom}ではホスト クラスターを構成できない。"}
 lead.platform.none: *no_cluster
 lead.pair.none: {en: "No protection within the site meets the requirements of {whom}.", ja: "{whom}の要件を満たす、サイト内の保護方式がない。"}
-lead.second_copy.none: {en: "No kind of copy meets the requirements of {whom}.", ja: "{whom}の要件を満たす複製方式がない。"}
-passed-over: {en: "The rest of this design leaves no place for it.", ja: "本設計のほかの構成とは両立しない。"}
+lead.second_copy.none: {en: "No replication method meets the requirements of {whom}.", ja: "{whom}の要件を満たす複製方式がない。"}
+passed-over: {en: "The rest of this design rules it out.", ja: "本設計のほかの構成とは両立しない。"}
 passed-over.network: {en: "In this design that network shares its ports with others, or is not needed.", ja: "本設計では、このネットワークはほかの通信とポートを共用するか、使用しない。"}

@@ -32,8 +32,8 @@ offsite.azure.yes: {en: "replicate from {who} to Azure with Azure Site Recovery"
 offsite.new_store.third-place: {en: "keep the off-site backup of {who} at a third location or in the cloud, and arrange the bandwidth for its restore separately", ja: "{who}の遠隔地バックアップを第 3 の拠点またはクラウドに保管し、復元に必要な帯域を別途確保する"}
 offsite.backup.yes: {en: "keep backups outside {who} and restore from them", ja: "{who}の外部にバックアップを保管し、そこから復元する"}
 backup.server.no: {en: "move the backup software from {who} to a server outside these hosts", ja: "{who}のバックアップ ソフトウェアを、これらのホストの外部のサーバーに移す"}
-connected.yes: {en: "provide a line between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
-round_trip.up-to-5: {en: "provide a line with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
+connected.yes: {en: "provide a WAN link between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
+round_trip.up-to-5: {en: "provide a WAN link with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
 directory.outside.yes: {en: "keep a domain controller for {who} outside these hosts", ja: "{who}のドメイン コントローラーを、これらのホストの外部にも置く"}
 directory.change_notification.yes: {en: "enable change notification on the site links of {who}", ja: "{who}のサイト リンクで変更通知を有効にする"}
 monitoring.firewall.yes: {en: "open the firewall of {who} for VM monitoring", ja: "{who}のファイアウォールで仮想マシンの監視を許可する"}
@@ -49,7 +49,7 @@ guest_storage.vhd-set.yes: {en: "give the guests of {who} a VHD Set", ja: "{who}
 guest_storage.s2d.yes: {en: "run Storage Spaces Direct inside the guests of {who}", ja: "{who}のゲスト内で記憶域スペース ダイレクトを構成する"}
 # These name one value, so they do not serve where several would do.
 itself: {en: the system, ja: 対象システム}
-exact.offsite.backup_hours: {en: "keep the off-site copy of {who} at most {value} h old", ja: "{who}の遠隔地バックアップを{value}時間以内のものに保つ"}
+exact.offsite.backup_hours: {en: "keep the off-site backup of {who} at most {value} h old", ja: "{who}の遠隔地バックアップを{value}時間以内のものに保つ"}
 exact.backup.hours: {en: "back up {who} every {value} h", ja: "{who}のバックアップの間隔を{value}時間にする"}
 exact.backup.log_minutes: {en: "back up the log of {who} every {value} min", ja: "{who}のログ バックアップの間隔を{value}分にする"}
 exact.backup.host_hours: {en: "have a replacement host ready at {who} within {value} h", ja: "{who}の代替ホストの準備を{value}時間以内にする"}
@@ -76,17 +76,17 @@ exact.wishes.witness.file-share: {en: "use a file share witness at {who}", ja: "
 exact.wishes.witness.none: {en: "drop the preference for a kind of witness at {who}", ja: "{who}のクォーラム監視の種類の指定をなしにする"}
 exact.wishes.platform.none: {en: "drop the preference for a host configuration at {who}", ja: "{who}のホスト構成の指定をなしにする"}
 exact.wishes.host_layer.none: {en: "drop the preference for how the hosts protect {who}", ja: "{who}のホスト レベルの保護方式の指定をなしにする"}
-exact.wishes.second_copy.hyper-v-replica: {en: "copy {who} with Hyper-V Replica", ja: "{who}の複製方式を Hyper-V レプリカにする"}
-exact.wishes.second_copy.storage-replica: {en: "copy {who} with Storage Replica", ja: "{who}の複製方式を記憶域レプリカにする"}
+exact.wishes.second_copy.hyper-v-replica: {en: "replicate {who} with Hyper-V Replica", ja: "{who}の複製方式を Hyper-V レプリカにする"}
+exact.wishes.second_copy.storage-replica: {en: "replicate {who} with Storage Replica", ja: "{who}の複製方式を記憶域レプリカにする"}
 exact.wishes.second_copy.application: {en: "protect {who} with {value}", ja: "{who}の複製には{value}を使用する"}
-exact.wishes.second_copy.log-shipping: {en: "copy {who} by log shipping", ja: "{who}の複製方式をログ配布にする"}
+exact.wishes.second_copy.log-shipping: {en: "replicate {who} by log shipping", ja: "{who}の複製方式をログ配布にする"}
 exact.wishes.replica_interval.30-seconds: {en: "replicate {who} every 30 seconds", ja: "{who}の複製間隔を 30 秒にする"}
 exact.sql_edition.enterprise: {en: "license SQL Server Enterprise for {who}", ja: "{who}の SQL Server を Enterprise エディションにする"}
 exact.sql_edition.standard: {en: "license SQL Server Standard for {who}", ja: "{who}の SQL Server を Standard エディションにする"}
 exact.instances: {en: "bring the number of VMs of {who} to {value}", ja: "{who}の仮想マシンを{value}台にする"}
 exact.second_copy.instances: {en: "run {value} of the VMs of {who} at the other site", ja: "{who}の複製先サイトの仮想マシンを{value}台にする"}
-exact.second_copy.site.none: {en: "keep no copy of {who} at another site", ja: "{who}の複製をほかのサイトに置かないことにする"}
-exact.second_copy.site: {en: "keep the copy of {who} at {value}", ja: "{who}の複製先を{value}にする"}
+exact.second_copy.site.none: {en: "keep no replica of {who} at another site", ja: "{who}のレプリカをほかのサイトに置かないことにする"}
+exact.second_copy.site: {en: "keep the replica of {who} at {value}", ja: "{who}の複製先を{value}にする"}
 exact.survive.host.yes: {en: "protect {who} against a host failure", ja: "{who}をホスト障害対策の対象にする"}
 exact.survive.site.yes: {en: "protect {who} against the loss of its site", ja: "{who}を災害対策の対象にする"}
 exact.survive.maintenance.yes: {en: "keep {who} running during host maintenance", ja: "{who}をホストの保守中も稼働できるようにする"}
@@ -103,10 +103,10 @@ exact.deployment.multi-master: {en: "run {who} on several servers that replicate
 exact.networks.iscsi-host.redundancy.mpio: {en: "connect the hosts of {who} to the storage by two paths with MPIO", ja: "{who}のホストとストレージを MPIO の 2 経路で接続する"}
 exact.networks.iscsi-guest.redundancy.mpio: {en: "connect the guests at {who} to the storage by two paths with MPIO", ja: "{who}のゲスト OS とストレージを MPIO の 2 経路で接続する"}
 exact.wishes.guest_layer.nothing: {en: "run {who} without protection inside the guests", ja: "{who}をゲスト OS 側で冗長化しない構成にする"}
-exact.tolerated.outage: {en: "allow {who} an outage of {value} after a failure at the site", ja: "{who}のサイト内障害時の RTO を{value}に緩和する"}
-exact.tolerated.loss: {en: "allow {who} to lose {value} of data when a host fails", ja: "{who}のホスト障害時の RPO を{value}に緩和する"}
-exact.disaster.outage: {en: "allow {who} an outage of {value} after a disaster", ja: "{who}の被災時の RTO を{value}に緩和する"}
-exact.disaster.loss: {en: "allow {who} to lose {value} of data in a disaster", ja: "{who}の被災時の RPO を{value}に緩和する"}
+exact.tolerated.outage: {en: "relax the RTO of {who} to {value} for a failure at the site", ja: "{who}のサイト内障害時の RTO を{value}に緩和する"}
+exact.tolerated.loss: {en: "relax the RPO of {who} to {value} for a host failure", ja: "{who}のホスト障害時の RPO を{value}に緩和する"}
+exact.disaster.outage: {en: "relax the RTO of {who} to {value} for a disaster", ja: "{who}の被災時の RTO を{value}に緩和する"}
+exact.disaster.loss: {en: "relax the RPO of {who} to {value} for a disaster", ja: "{who}の被災時の RPO を{value}に緩和する"}
 exact.survive.site.no: {en: "leave {who} out of disaster recovery", ja: "{who}を災害対策の対象外にする"}
 exact.survive.host.no: {en: "accept that a host failure stops {who}", ja: "ホスト障害時の{who}の停止を許容する"}
 exact.survive.maintenance.no: {en: "shut down {who} for host maintenance", ja: "ホストの保守中は{who}を停止する"}

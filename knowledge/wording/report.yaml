@@ -16,8 +16,8 @@ column.cluster-role: {en: Cluster role, ja: クラスターでの役割}
 column.remarks: {en: Remarks, ja: 備考}
 column.option: {en: "Option", ja: "選択肢"}
 column.setting: {en: "Setting", ja: "設定項目"}
-column.stated: {en: "Stated", ja: "提示内容"}
-column.verdict: {en: Verdict, ja: 判定}
+column.stated: {en: "Specified", ja: "指定内容"}
+column.verdict: {en: Result, ja: 判定}
 column.why-not: {en: Why not, ja: 不採用の理由}
 column.whom: {en: Applies to, ja: 対象}
 column.assumption: {en: "Assumption", ja: "仮定した内容"}
@@ -41,7 +41,7 @@ chapter.why: {en: Why this design, ja: 方式の選定}
 chapter.settings: {en: Settings, ja: 基盤設計}
 chapter.load: {en: "Sizing and order list", ja: "サイジングと調達品"}
 chapter.vsphere: {en: The move from vSphere, ja: vSphere からの移行}
-chapter.risks: {en: "Risks, assumptions and limits", ja: "リスクと前提条件"}
+chapter.risks: {en: "Risks and assumptions", ja: "リスクと前提条件"}
 chapter.sources: {en: Sources, ja: 出典}
 chapter.revisions: {en: Revision history, ja: 改訂履歴}
 chapter.approval: {en: Approval, ja: 承認}
@@ -52,13 +52,13 @@ appendix.tasks: {en: Tasks in order, ja: 作業項目 (実施順)}
 appendix.findings: {en: Findings in full, ja: 指摘事項の詳細}
 appendix.cables: {en: Cable plan, ja: 配線計画}
 appendix.sources: {en: Further sources, ja: その他の出典}
-appendix.drawings: {en: Further drawings, ja: その他の構成図}
+appendix.drawings: {en: Further diagrams, ja: その他の構成図}
 appendix.machines: {en: "VMs", ja: "仮想マシンの一覧"}
 appendix.details: {en: "Calculations and details", ja: "算定根拠と設計の詳細"}
 about.answers: {en: "This appendix lists the requirements and conditions on which the design rests. The size and software of each VM are in Appendix A.", ja: "設計に使用した要件と条件を示す。各仮想マシンのサイズ、OS、製品は、付録 A に示す。"}
-about.answers.none: {en: "Nothing was stated besides the VMs in Appendix A.", ja: "付録 A の仮想マシンのほかに、提示された要件や条件はない。"}
+about.answers.none: {en: "Nothing was specified besides the VMs in Appendix A.", ja: "付録 A の仮想マシンのほかに、指定された要件や条件はない。"}
 about.details: {en: "This appendix shows how the figures of chapter {chapter} are calculated. The methods are our own, except where a source is cited.", ja: "{chapter} 章の数値の算定根拠を示す。算定方法は、出典を示したものを除き、本書の判断による。"}
-about.details.none: {en: "Nothing could be calculated, because the sizes are not stated.", ja: "サイズが提示されていないため、算定していない。"}
+about.details.none: {en: "Nothing could be calculated, because the sizes are not specified.", ja: "サイズが指定されていないため、算定していない。"}
 about.options: {en: "This appendix adds to the comparisons in chapter {chapter}.", ja: "{chapter} 章の比較を補足する。"}
 about.options.none: {en: "No alternatives were compared besides those in chapter {chapter}.", ja: "{chapter} 章に示したもののほかに、比較した代替案はない。"}
 about.typical: {en: "The sizes of {whom} are typical values.", ja: "{whom}のサイズは、一般的な目安の値である。"}

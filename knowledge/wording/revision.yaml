@@ -25,10 +25,10 @@ table: {en: "The table {table} shows what differs from it.", ja: "その後の�
 same: {en: "Unchanged: {kinds}.", ja: "{kinds}に変更はない。"}
 changed: {en: "Changes to {kinds}.", ja: "{kinds}を変更。"}
 same.scope: {en: the scope, ja: 対象}
-same.answers: {en: the stated conditions, ja: 設計条件}
+same.answers: {en: the specified conditions, ja: 設計条件}
 same.demand: {en: "the present size of the VMs", ja: "仮想マシンの現在の割り当て量"}
 same.choices: {en: the chosen methods, ja: 採用する方式}
-same.verdicts: {en: the verdicts, ja: 要件の判定}
+same.verdicts: {en: the results, ja: 要件の判定}
 same.risks: {en: "the risks", ja: "リスク"}
 same.order: {en: the order list, ja: 調達品}
 same.words: {en: the background or the decisions, ja: 背景または判断事項の記載}
@@ -38,13 +38,13 @@ kind.scope: {en: Scope, ja: 対象}
 kind.answers: {en: Conditions, ja: 設計条件}
 kind.demand: {en: VM sizes, ja: 割り当て}
 kind.choices: {en: Methods, ja: 方式}
-kind.verdicts: {en: Verdicts, ja: 判定}
+kind.verdicts: {en: Results, ja: 判定}
 kind.risks: {en: "Risks", ja: "リスク"}
 kind.placement: {en: Placement, ja: 配置}
 kind.order: {en: To buy, ja: 調達品}
 more: {en: "{count} further changes", ja: "その他の変更 {count} 件"}
 not-recorded:
-  en: That signature did not record the VMs or the assessment, so changes to VMs, verdicts and the order list cannot be shown.
+  en: "That signature did not record the VMs or the assessment, so changes to VMs, results and the order list cannot be shown."
   ja: 署名に仮想マシンと判定結果が記録されていないため、仮想マシン、要件の判定、調達品の変更は示せない。
 order-recalculated:
   en: The signature does not hold the order list, so that of the approved version is worked out again from its answers.
@@ -74,7 +74,7 @@ left-out: {en: "{whom} left out", ja: "{whom}を対象外に変更"}
 planned: {en: VMs in the design, ja: 対象の仮想マシン}
 staying: {en: VMs left out, ja: 対象外の仮想マシン}
 described: {en: "Inventory data of {whom}", ja: "{whom}の台帳の記載"}
-not-stated: {en: not stated, ja: 記入なし}
+not-stated: {en: not specified, ja: 未指定}
 updated: {en: updated, ja: 更新}
 sites: {en: Sites, ja: サイト}
 site-count: {en: "{count} sites", ja: "{count} サイト"}

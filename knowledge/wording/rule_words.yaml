@@ -31,12 +31,12 @@ clause.environment.production: {en: it is a production environment, ja: 本番�
 clause.environment: {en: "the environment is {value}", ja: "環境が{value}である"}
 clause.replication_encryption.yes: {en: replication traffic must be encrypted, ja: レプリケーション通信を暗号化する必要がある}
 clause.replication_encryption.no: {en: replication traffic does not have to be encrypted, ja: レプリケーション通信を暗号化する必要がない}
-clause.house_rules_combined_clustering: {en: "the house rule on a guest cluster on a host cluster is {value}", ja: "ホスト クラスターとゲスト クラスターの併用に関する社内基準が{value}である"}
+clause.house_rules_combined_clustering: {en: "the design policy on a guest cluster on a host cluster is {value}", ja: "ホスト クラスターとゲスト クラスターの併用に関する設計方針が{value}である"}
 
 clause.role: {en: "the role of the site is {value}", ja: "サイトの役割が{value}である"}
 clause.host_release: {en: "the hosts run {value}", ja: "ホストの OS が{value}である"}
 clause.host_edition: {en: "the edition of the hosts is {value}", ja: "ホストのエディションが{value}である"}
-clause.standing.yes: {en: the site is already in operation, ja: サイトがすでに稼働している}
+clause.standing.yes: {en: it is an existing site, ja: 既設のサイトである}
 clause.standing.no: {en: the site is being planned, ja: サイトが計画中である}
 clause.host_support: {en: "the support status of the hosts' release is {value}", ja: "ホストのバージョンのサポート状況が{value}である"}
 clause.upgrade_to.none: {en: no release has been chosen to migrate the hosts to, ja: ホストの移行先のバージョンが決まっていない}
@@ -154,8 +154,8 @@ clause.arrays_at_both_ends.no: {en: there are no storage arrays of the same type
 clause.domain_controllers: {en: "the number of domain controllers in the design is {value}", ja: "設計内のドメイン コントローラーの台数が{value}である"}
 clause.controller_outside.yes: {en: another domain controller runs outside the host cluster, ja: ホスト クラスターの外に別のドメイン コントローラーがある}
 clause.controller_outside.no: {en: no other domain controller runs outside the host cluster, ja: ホスト クラスターの外に別のドメイン コントローラーがない}
-clause.stateful.yes: {en: the system is stateful, ja: システムが状態を保持する}
-clause.stateful.no: {en: the system is stateless, ja: システムが状態を保持しない}
+clause.stateful.yes: {en: the system is stateful, ja: システムがステートフルである}
+clause.stateful.no: {en: the system is stateless, ja: システムがステートレスである}
 clause.cluster_aware.yes: {en: the application is cluster-aware, ja: アプリケーションがクラスターに対応している}
 clause.cluster_aware.no: {en: the application is not cluster-aware, ja: アプリケーションがクラスターに対応していない}
 clause.cluster_aware.generic: {en: the application can be clustered only as a generic role, ja: アプリケーションを汎用の役割としてのみクラスター化できる}
@@ -181,10 +181,10 @@ clause.virtual_tpm.yes: {en: the VMs have a virtual TPM, ja: 仮想マシンが�
 clause.virtual_tpm.no: {en: the VMs have no virtual TPM, ja: 仮想マシンが仮想 TPM を使用しない}
 clause.farm_mode: {en: "the operation mode of NLB is {value}", ja: "NLB のクラスター操作モードが{value}である"}
 clause.backup_age_days: {en: "the greatest age of the latest backup in days is {value}", ja: "最新のバックアップの最大経過日数が{value}"}
-clause.back_to_days: {en: "the number of days that a restore has to go back is {value}", ja: "復元でさかのぼる日数が{value}"}
-clause.restore_back_to: {en: "how far a restore has to go back is {value}", ja: "復元でさかのぼる期間が{value}"}
+clause.back_to_days: {en: "the required backup retention in days is {value}", ja: "必要な保持日数が{value}"}
+clause.restore_back_to: {en: "the required backup retention is {value}", ja: "必要な保持期間が{value}"}
 clause.new_host_in_time.yes: {en: "a replacement host is ready within the RTO", ja: "代替ホストを RTO 以内に用意できる"}
-clause.new_host_in_time.no: {en: "no replacement host is stated to be ready within the RTO", ja: "RTO 以内に用意できる代替ホストがない"}
+clause.new_host_in_time.no: {en: "no replacement host is specified to be ready within the RTO", ja: "RTO 以内に用意できる代替ホストがない"}
 clause.backup_host_hours: {en: "the number of hours until a replacement host is ready is {value}", ja: "代替ホストの準備にかかる時間数が{value}"}
 clause.backup_server.yes: {en: "the system is the backup server of its site", ja: "システムがサイトのバックアップ サーバーである"}
 clause.backup_server.no: {en: "the system is not the backup server of its site", ja: "システムがサイトのバックアップ サーバーではない"}
@@ -214,10 +214,10 @@ clause.survive_isolation.yes: {en: the system must keep running while its site i
 clause.survive_isolation.no: {en: the system may stop while its site is cut off, ja: サイトの孤立中に稼働を継続する必要がない}
 clause.survive.yes: {en: "the system must survive {failure}", ja: "{failure}に耐える必要がある"}
 clause.survive.no: {en: "the system does not have to survive {failure}", ja: "{failure}に耐える必要がない"}
-clause.tolerated_outage: {en: "the tolerated outage (RTO) within the site is {value}", ja: "サイト内の目標復旧時間 (RTO) が{value}"}
-clause.tolerated_loss: {en: "the tolerated data loss (RPO) within the site is {value}", ja: "サイト内の目標復旧時点 (RPO) が{value}"}
-clause.disaster_outage: {en: "the tolerated outage in a disaster (RTO) is {value}", ja: "災害時の目標復旧時間 (RTO) が{value}"}
-clause.disaster_loss: {en: "the tolerated data loss in a disaster (RPO) is {value}", ja: "災害時の目標復旧時点 (RPO) が{value}"}
+clause.tolerated_outage: {en: "the RTO within the site is {value}", ja: "サイト内の目標復旧時間 (RTO) が{value}"}
+clause.tolerated_loss: {en: "the RPO within the site is {value}", ja: "サイト内の目標復旧時点 (RPO) が{value}"}
+clause.disaster_outage: {en: "the RTO for a disaster is {value}", ja: "災害時の目標復旧時間 (RTO) が{value}"}
+clause.disaster_loss: {en: "the RPO for a disaster is {value}", ja: "災害時の目標復旧時点 (RPO) が{value}"}
 clause.dependant_tolerated_loss: {en: "the RPO within the site of a system that depends on it is {value}", ja: "依存元のシステムのサイト内の RPO が{value}"}
 clause.dependant_disaster_loss: {en: "the RPO in a disaster of a system that depends on it is {value}", ja: "依存元のシステムの災害時の RPO が{value}"}
 clause.monitoring_trust: {en: "the trust between guest and host is {value}", ja: "ゲスト OS とホストの信頼関係が{value}である"}
@@ -239,15 +239,15 @@ clause.second_copy_data: {en: "the disks of the VM are {value}", ja: "仮想マ�
 clause.second_copy_azure_disks: {en: "the answer on the disks for Azure Site Recovery is {value}", ja: "Azure Site Recovery のディスク要件への回答が{value}である"}
 clause.gpu: {en: "the use of a GPU is {value}", ja: "GPU の使用方法が{value}である"}
 clause.second_copy_back_to: {en: "the earliest recovery point required is {value}", ja: "必要な最も古い回復ポイントが{value}である"}
-clause.second_copy_shared_disks.yes: {en: the replication product copies shared disks, ja: 複製製品が共有ディスクを複製する}
-clause.second_copy_shared_disks.no: {en: the replication product copies no shared disks, ja: 複製製品が共有ディスクを複製しない}
-clause.second_copy_third_place.yes: {en: the copy is to be replicated further to a third site, ja: 複製をさらに 3 つ目の拠点へレプリケートする}
-clause.second_copy_third_place.no: {en: the copy is not to be replicated further to a third site, ja: 複製を 3 つ目の拠点へレプリケートしない}
+clause.second_copy_shared_disks.yes: {en: the replication product replicates shared disks, ja: 複製製品が共有ディスクを複製する}
+clause.second_copy_shared_disks.no: {en: the replication product replicates no shared disks, ja: 複製製品が共有ディスクを複製しない}
+clause.second_copy_third_place.yes: {en: replication is extended to a third site, ja: 複製をさらに 3 つ目の拠点へレプリケートする}
+clause.second_copy_third_place.no: {en: replication is not extended to a third site, ja: 複製を 3 つ目の拠点へレプリケートしない}
 
-clause.target_kind.none: {en: there is no location for a second copy, ja: 複製先がない}
-clause.target_kind.not-none: {en: there is a location for a second copy, ja: 複製先がある}
-clause.target_kind: {en: "the location for a second copy is {value}", ja: "複製先が{value}である"}
-clause.target_demanded.yes: {en: another site is named for the second copy, ja: 複製先に別のサイトが指定されている}
+clause.target_kind.none: {en: there is no replication target, ja: 複製先がない}
+clause.target_kind.not-none: {en: there is a replication target, ja: 複製先がある}
+clause.target_kind: {en: "the replication target is {value}", ja: "複製先が{value}である"}
+clause.target_demanded.yes: {en: another site is named for the replica, ja: 複製先に別のサイトが指定されている}
 clause.target_role: {en: "the role of the replica site is {value}", ja: "複製先サイトの役割が{value}である"}
 clause.target_host_release: {en: "the hosts at the other site run {value}", ja: "複製先のホストの OS が{value}である"}
 clause.target_places_replication: {en: "the storage replication between the two locations of the other site is {value}", ja: "複製先の 2 か所の間のストレージのレプリケーションが{value}である"}
@@ -281,16 +281,16 @@ clause.nodes_odd.yes: {en: the number of hosts is odd, ja: ホストの台数が
 clause.nodes_odd.no: {en: the number of hosts is even, ja: ホストの台数が偶数である}
 clause.witness_chosen: {en: "the witness of the cluster is {value}", ja: "クラスターのクォーラム監視が{value}である"}
 clause.host_storage_chosen: {en: "the storage of the host cluster is {value}", ja: "ホスト クラスターのストレージが{value}である"}
-clause.guests_use_iscsi.yes: {en: guests are stated to use iSCSI, ja: ゲスト OS からの iSCSI 接続が指定されている}
-clause.guests_use_iscsi.no: {en: no guest is stated to use iSCSI, ja: ゲスト OS からの iSCSI 接続が指定されていない}
+clause.guests_use_iscsi.yes: {en: guests are specified to use iSCSI, ja: ゲスト OS からの iSCSI 接続が指定されている}
+clause.guests_use_iscsi.no: {en: no guest is specified to use iSCSI, ja: ゲスト OS からの iSCSI 接続が指定されていない}
 clause.guests_reach_iscsi.yes: {en: guests connect to iSCSI storage themselves, ja: ゲスト OS から iSCSI ストレージに直接接続する}
 clause.guests_reach_iscsi.no: {en: no guest connects to iSCSI storage itself, ja: ゲスト OS から iSCSI ストレージに直接接続しない}
 clause.adapters: {en: "each host has {value} network adapters (NICs)", ja: "各ホストの NIC が{value}"}
 clause.adapters_speed: {en: "the speed given for the network adapters is {value}", ja: "回答された NIC の速度が{value}である"}
 clause.network_speed: {en: "the speed of the network adapters is {value}", ja: "NIC の速度が{value}である"}
 clause.network_speed.not-rdma: {en: the network adapters are not known to support RDMA, ja: NIC が RDMA に対応しているという回答がない}
-clause.found_networks_cannot_share.yes: {en: the hosts in operation have a network on ports of its own, ja: 稼働中のホストに、専用のポートを使用するネットワークがある}
-clause.found_networks_cannot_share.no: {en: no network in operation is described on ports of its own, ja: 専用のポートを使用する既設のネットワークがない}
+clause.found_networks_cannot_share.yes: {en: the existing hosts have a network on ports of its own, ja: 既設のホストに、専用のポートを使用するネットワークがある}
+clause.found_networks_cannot_share.no: {en: no existing network is described on ports of its own, ja: 専用のポートを使用する既設のネットワークがない}
 clause.planned_ports_suffice.yes: {en: the hosts have the ports for the networks that are planned apart, ja: 専用として計画したネットワークに必要な数の NIC ポートがある}
 clause.planned_ports_suffice.no: {en: no plan of separate networks fits the ports of the hosts, ja: ホストの NIC ポートに収まる専用ネットワークの計画がない}
 clause.plan_leaves_out_cluster_network.yes: {en: the planned networks leave no ports for cluster traffic, ja: 計画したネットワーク以外に、クラスターの通信に使用できる NIC ポートがない}

@@ -24,7 +24,7 @@ each: {en: "{count} each", ja: "各 {count}"}
 total: {en: Total, ja: 合計}
 system.unlisted: {en: Other systems that Hyper-V does not list, ja: Hyper-V の対応一覧にないその他の OS}
 system.other: {en: Other systems, ja: その他の OS}
-system.unknown: {en: Not stated, ja: 記載なし}
+system.unknown: {en: Not specified, ja: 記載なし}
 unsupported: {en: Not supported, ja: サポート対象外}
 unsupported.rest: {en: "on these hosts", ja: "移行先のホストでは使用できない"}
 unchecked: {en: Not checked, ja: 未確認}
@@ -95,7 +95,7 @@ because.out-of-scope: {en: "as the inventory specifies", ja: "台帳で対象外
 added.controller: {en: "a domain controller at {sites}", ja: "{sites}のドメイン コントローラー 1 台"}
 added.controller.here: {en: "a domain controller", ja: "ドメイン コントローラー 1 台"}
 added.controllers: {en: "a domain controller at each of {sites}", ja: "{sites}のドメイン コントローラー各 1 台"}
-added.local.at: {en: "So that people can sign in while a line or cluster is down, the design adds {what}, with DNS and the global catalog.", ja: "回線やクラスターの障害中も認証できるよう、{what} (DNS とグローバル カタログを兼ねる) を追加する。"}
+added.local.at: {en: "So that people can sign in while a WAN link or cluster is down, the design adds {what}, with DNS and the global catalog.", ja: "回線やクラスターの障害中も認証できるよう、{what} (DNS とグローバル カタログを兼ねる) を追加する。"}
 added.local.row: {en: "Domain controller added at {sites}", ja: "{sites}に追加するドメイン コントローラー"}
 added.all-at: {en: "{what}, all at {site}", ja: "{site}に{what}"}
 kind.off: {en: "{n} VMs that are switched off", ja: "停止中の {n} 台"}

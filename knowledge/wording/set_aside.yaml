@@ -7,6 +7,6 @@ unfit: {en: "{answers} – not used, as it is not possible where {what}", ja: "{
 no-arrays: {en: "{answers} – not used, because the hosts share their own drives and have no storage system", ja: "{answers} – ホストの内蔵ディスクを共有する構成で、ストレージ装置がないため対象外"}
 no-guest-cluster: {en: "{answers} – not used, because no guest cluster is built", ja: "{answers} – ゲスト クラスターを構成しないため対象外"}
 no-part: {en: "{answers} – not used, because nothing in this design relies on it", ja: "{answers} – 本設計に該当する構成がないため対象外"}
-no-copy: {en: "{answers} – not checked, because no VM is replicated over this line", ja: "{answers} – この回線では仮想マシンを複製しないため対象外"}
+no-copy: {en: "{answers} – not checked, because no VM is replicated over this WAN link", ja: "{answers} – この回線では仮想マシンを複製しないため対象外"}
 outdated: {en: "{answers} – not used, because a planned change replaces what was tested", ja: "{answers} – 予定している変更により、測定時とは構成が変わるため対象外"}
 of: {en: "{names}: {said}", ja: "{names}: {said}"}

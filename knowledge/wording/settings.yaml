@@ -60,13 +60,13 @@ witness.share.third-place: {en: file share at a third location, ja: 第 3 の拠
 witness.share.hosts: {en: file share in a VM, ja: 仮想マシン上のファイル共有}
 witness.tie: {en: It casts the deciding vote if the hosts are split evenly., ja: ホストの票が同数に分かれたとき、決め手の 1 票となる。}
 witness.two-places: {en: "When one location is lost or cut off, it decides which one continues.", ja: "一方の建物が被災または孤立したとき、稼働を続ける側を決める。"}
-witness.buildings: {en: "The hosts stand in {first} and {second}.", ja: "ホストは{first}と{second}に分けて設置する。"}
+witness.buildings: {en: "The hosts are in {first} and {second}.", ja: "ホストは{first}と{second}に分けて設置する。"}
 witness.disk: {en: A disk needs no further equipment., ja: 共有ストレージのディスクを使用すれば、機器の追加は不要である。}
 witness.cloud: {en: In Azure it needs no equipment and does not fail with the site., ja: Azure に置けば機器の追加が不要で、サイトとともに停止することもない。}
 witness.usb-share: {en: "A NAS or router avoids an extra server.", ja: "NAS やルーターを使用すれば、サーバーの追加は不要である。"}
 witness.not-with-s2d: {en: S2D does not support a disk witness., ja: S2D はディスク監視をサポートしない。}
 witness.disk-is-lost: {en: "A disk witness would be lost with its location, unless the storage is writable at both.", ja: 両方の場所から書き込めるストレージでない限り、ディスク監視は設置した場所とともに失われる。}
-witness.at-the-site: {en: "It is on site, because the cluster must keep running while the line is down.", ja: "回線の障害中も稼働を続けるため、同じサイト内に置く。"}
+witness.at-the-site: {en: "It is on site, because the cluster must keep running while the WAN link is down.", ja: "回線の障害中も稼働を続けるため、同じサイト内に置く。"}
 witness.no-azure: {en: A cloud witness would need Azure., ja: クラウド監視には Azure への接続が必要になる。}
 storage.proposed: {en: "Our proposal.", ja: "指定がないため提案する。"}
 storage.stated: {en: This storage is fixed for the design., ja: ストレージの方式は確定済みである。}
@@ -85,11 +85,11 @@ apart.spread: {en: spread over the hosts, ja: 複数のホストに分散して�
 apart.why: {en: "One host failure must not stop them together.", ja: "1 台のホストの障害で、すべてが同時に停止することを防ぐ。"}
 members: {en: "{votes} with a vote (witness: {witness})", ja: "メンバーは {votes} 台、クォーラム監視は{witness}"}
 members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
-members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動で切り替わるのは、過半数の票が残る場合に限られる。}
+members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動フェールオーバーできるのは、過半数の票が残る場合に限られる。}
 members.voteless: {en: "{members}; {count} more at the other site, without a vote", ja: "{members}。このほか、投票権のないメンバーを他サイトに {count} 台置く"}
 services-would-need: {en: "Watching services would also need domain trust, and in each guest a firewall rule and the recovery options of the service.", ja: サービスの監視には、ドメインの信頼関係のほか、ゲストごとにファイアウォールとサービスの回復オプションの設定も必要になる。}
-planned: {en: by an operator, ja: 担当者が実行}
-unplanned: {en: "by an operator, who then reverses the replication", ja: 担当者が実行し、その後に複製の向きを反転}
+planned: {en: manual, ja: 担当者が実行}
+unplanned: {en: "manual, followed by reverse replication", ja: 担当者が実行し、その後に複製の向きを反転}
 
 network.guest-service: {en: VMs, ja: 仮想マシン}
 network.management: {en: management, ja: 管理}
@@ -139,11 +139,11 @@ why.service-monitoring-needs-trust: {en: Guests and hosts need one domain or a t
 why.service-monitoring-needs-firewall: {en: The guest's firewall must allow it., ja: ゲストのファイアウォールで監視を許可する。}
 why.service-monitoring-needs-recovery-options: {en: "Each service's recovery options must include “Take No Action” and must not restart the computer.", ja: サービスの回復オプションには「何もしない」を含め、「コンピューターを再起動する」は使用しない。}
 why.replica-certificate-requirements: {en: "Each host and each broker needs one for its fully qualified name.", ja: "各ホストとブローカーに、その FQDN の証明書が必要である。"}
-why.replica-broker-per-clustered-site: {en: "A cluster receives copies only through its broker, also when failing back.", ja: クラスターが複製を受信するには、切り戻しの場合も含めてブローカーが必要である。}
+why.replica-broker-per-clustered-site: {en: "A cluster receives replicas only through its broker, also when failing back.", ja: クラスターが複製を受信するには、切り戻しの場合も含めてブローカーが必要である。}
 value.replica-broker-needs-name-and-address: {en: "with a name, an IP address and a computer object", ja: 名前、IP アドレス、コンピューター オブジェクトを用意}
 why.replica-planned-swaps-roles: {en: "The VM is shut down and its last changes are sent, so no data is lost; the two sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、プライマリとレプリカの役割を入れ替えられる。}
 why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 最後に完了した転送より後の更新は失われる。}
-why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでは、複製のない状態が続く。}
+why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでは、レプリカのない状態が続く。}
 why.replica-runs-over-http.open-replica-http: {en: "Receiving hosts must accept TCP port {http_port}.", ja: "受信側のホストで、TCP {http_port} 番ポートへの通信を許可する。"}
 why.replica-runs-over-http.issue-replica-certificates: {en: "Receiving hosts must accept TCP port {https_port}.", ja: "受信側のホストで、TCP {https_port} 番ポートへの通信を許可する。"}
 then: {en: "{one}, {other}", ja: "{one}。{other}"}
@@ -157,7 +157,7 @@ why.nlb-multicast-needs-static-entries: {en: "The switches need a static ARP ent
 why.nlb-igmp-needs-snooping: {en: The switches need IGMP snooping., ja: IGMP スヌーピングに対応したスイッチが必要である。}
 
 name.test: {en: Test failover, ja: テスト フェールオーバー}
-test: {en: by an operator, ja: 担当者が実行}
+test: {en: manual, ja: 担当者が実行}
 value.replica-drills-are-regular: {en: once a month, ja: 頻度は月に 1 回}
 why.replica-test-failover-beside-production: {en: It shows that the replicas start; production and replication continue., ja: 本番の稼働と複製を続けたまま、レプリカが起動することを確認する。}
 name.failback: {en: Failback, ja: フェールバック (切り戻し)}
@@ -171,7 +171,7 @@ path.rolling: {en: "The cluster can be upgraded node by node, one release at a t
 path.new-cluster: {en: "The cluster cannot be upgraded node by node; a later release needs a new cluster.", ja: ノードを 1 台ずつアップグレードできないため、移行には新しいクラスターが必要である。}
 path.in-place: {en: "The hosts can be upgraded in place to a later release ({releases}).", ja: "ホストは、新しいバージョン ({releases}) にインプレース アップグレードできる。"}
 elsewhere: {en: "A separate document, “Notes for the engineer”, has the tasks for building and operation, and further advice.", ja: "構築と運用の作業、およびその他の留意点は、別紙「構築担当者向けの補足資料」に示す。"}
-resiliency_period.why: {en: "The cluster waits less for a host that has lost contact, which shortens the outage.", ja: "通信が途絶えたホストを待つ時間を縮め、停止時間を短くする。"}
+resiliency_period.why: {en: "The cluster waits less for a host that has lost contact, which shortens the downtime.", ja: "通信が途絶えたホストを待つ時間を縮め、停止時間を短くする。"}
 resiliency_period.rests: {en: "The restart times in this document hold only with this setting.", ja: "本書の再起動の所要時間は、この設定を前提とする。"}
 
 title.guest-jobs: {en: Settings of replication and backup in the guests, ja: ゲスト OS 内のレプリケーションとバックアップの設定}

@@ -10,7 +10,7 @@ answers: {en: Changes to the design, ja: 設計の変更によるもの}
 proposals: {en: Due to a different proposal, ja: 提案内容の変更によるもの}
 calendar: {en: Due to passed dates, ja: 期日の経過によるもの}
 knowledge: {en: Due to newer knowledge, ja: 新しい知見によるもの}
-judged-otherwise: {en: The same answers have another verdict today, ja: 同じ回答に対する現在の判定}
+judged-otherwise: {en: The same answers have another result today, ja: 同じ回答に対する現在の判定}
 about: {en: Decision or finding, ja: 決定事項または指摘事項}
 records: {en: The guidance behind it, ja: 根拠となる指針}
 record: {en: "{text} Source: {sources}", ja: "{text}出典: {sources}"}

@@ -7,25 +7,25 @@ stops.unknown: {en: "{whom} for a time that is not known ({way})", ja: "{whom}�
 stops.until-repair: {en: "{whom} until the repair", ja: "{whom}が修理の完了まで"}
 automatic.help: {en: "Recovery is automatic; measure it in the acceptance tests.", ja: "復旧は自動で行われる。所要時間は、受け入れ試験で測定する。"}
 
-storage.risk: {en: One storage system can stop its VMs, ja: ストレージ装置 1 台の障害による停止}
+storage.risk: {en: The storage system is a single point of failure, ja: ストレージ装置が単一障害点}
 storage.help:
-  en: Make sure that the storage system has redundant controllers and power supplies, and a repair contract. A shorter outage takes a copy on other storage that is ready to run.
-  ja: コントローラーと電源が冗長化され、保守契約があることを確認する。停止時間を短くするには、すぐに起動できる複製を別のストレージに置く必要がある。
-switch.risk: {en: One switch can cut off the VMs, ja: スイッチ 1 台の障害による通信断}
+  en: "Make sure that the storage system has redundant controllers and power supplies, and a repair contract. Less downtime needs a replica on other storage."
+  ja: コントローラーと電源が冗長化され、保守契約があることを確認する。停止時間を短くするには、すぐに起動できるレプリカを別のストレージに置く必要がある。
+switch.risk: {en: The switch is a single point of failure, ja: スイッチが単一障害点}
 switch.help:
   en: Keep a spare switch at hand, or connect every network of the hosts to two switches.
   ja: 予備のスイッチを用意する。許容できない場合は、ホストの各ネットワークを 2 台のスイッチに分けて接続する。
-disk.risk: {en: One disk can stop the VMs, ja: ディスク 1 台の故障による停止}
+disk.risk: {en: A disk is a single point of failure, ja: ディスクが単一障害点}
 disk.help: {en: "Use mirrored disks or RAID instead.", ja: "ディスクをミラーまたは RAID で冗長化する。"}
-witness.risk: {en: The witness can stop the cluster, ja: クォーラム監視の障害によるクラスターの停止}
+witness.risk: {en: The witness is a single point of failure, ja: クォーラム監視が単一障害点}
 witness.help: {en: "Add a host, so that the hosts keep a majority without the witness.", ja: "許容できない場合は、クォーラム監視がなくても過半数を保てるよう、ホストを追加する。"}
-line.risk: {en: The line between the buildings can stop VMs, ja: 建物間の回線断による停止}
+line.risk: {en: The link between the buildings is a single point of failure, ja: 建物間の回線が単一障害点}
 line.help:
-  en: Lay two lines on separate routes, and keep the witness at a third location.
+  en: "Lay two links on separate routes, and keep the witness at a third location."
   ja: 許容できない場合は、回線を別々の経路で二重化し、クォーラム監視を第 3 の拠点に置く。
-isolation.risk: {en: One line can stop systems that need another site, ja: サイト間の回線断による停止}
+isolation.risk: {en: The WAN link is a single point of failure, ja: サイト間の回線が単一障害点}
 isolation.help:
-  en: Add a second line on another route, or run at each site what its systems need, such as a domain controller.
+  en: "Add a second WAN link on another route, or run at each site what its systems need, such as a domain controller."
   ja: 許容できない場合は、別経路の回線を追加するか、ドメイン コントローラーなどの依存先を各サイトに置く。
-domain-controller.risk: {en: One domain controller can stop sign-in, ja: ドメイン コントローラー 1 台の障害による認証の停止}
+domain-controller.risk: {en: The domain controller is a single point of failure, ja: ドメイン コントローラーが単一障害点}
 domain-controller.help: {en: "Add a domain controller on another host.", ja: "許容できない場合は、別のホストにドメイン コントローラーを追加する。"}

@@ -11,7 +11,7 @@ installed: {en: "{n} GB of memory", ja: "搭載メモリ {n} GB"}
 memory: {en: "{n} GB for VMs", ja: "仮想マシン用 {n} GB"}
 drives: {en: "{count} drives of {tb} TB", ja: "{tb} TB ドライブ × {count}"}
 growth: {en: "{n} % growth", ja: "増加率 {n} %"}
-growth.copies: {en: "{n} % growth (up to {copies} % for the copies from other sites)", ja: "増加率 {n} % (他サイトからの複製は最大 {copies} %)"}
+growth.copies: {en: "{n} % growth (up to {copies} % for replicas from other sites)", ja: "増加率 {n} % (他サイトからのレプリカは最大 {copies} %)"}
 typical: {en: "typical VM sizes, to be confirmed", ja: "仮想マシンのサイズは目安 (要確認)"}
 reserve: {en: "{n} % kept in reserve", ja: "予備 {n} % を確保"}
 ratio: {en: "{n} vCPU per core", ja: "1 コアあたり {n} vCPU"}
@@ -23,7 +23,7 @@ use-at-least: {en: "{resource} at least {n} %", ja: "{resource} {n} % 以上"}
 headroom: {en: "{resource}; {n} % headroom", ja: "{resource} (余裕 {n} %)"}
 headroom-at-most: {en: "{resource}; at most {n} % headroom", ja: "{resource} (余裕 {n} % 以下)"}
 short: {en: "{resource}; {n} % over capacity", ja: "{resource} ({n} % 超過)"}
-packing: {en: "Memory; the sum would fit on fewer hosts, the single VMs do not", ja: "メモリ (合計はより少ないホストに収まるが、個々の仮想マシンを配置できない)"}
+packing: {en: "Memory; the sum would fit on fewer hosts, the individual VMs do not", ja: "メモリ (合計はより少ないホストに収まるが、個々の仮想マシンを配置できない)"}
 ratio-measured: {en: "{n} vCPU per core by the measured load", ja: "実測の負荷により 1 コアあたり {n} vCPU"}
 used-space: {en: "disks by used space", ja: "ディスクは使用量で算定"}
 
@@ -33,7 +33,7 @@ kind.percentile: {en: percentile, ja: パーセンタイル値}
 kind.peak: {en: peak, ja: ピーク値}
 kind.average: {en: average, ja: 平均値}
 kind.moment: {en: single reading, ja: 瞬間値}
-kind.unstated: {en: kind not stated, ja: 種類の記載なし}
+kind.unstated: {en: kind not specified, ja: 種類の記載なし}
 basis.allocation: {en: As allocated, ja: 割り当て量}
 basis.load: {en: Measured load, ja: 実測の負荷}
 basis.used: {en: Used disk space, ja: ディスク使用量}

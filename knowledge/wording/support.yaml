@@ -21,10 +21,10 @@ no-statement:
   ja: 仮想マシンの種類を問わず動作するが、この製品についての記載は見つかっていない。
 single-servers: {en: "It suits single servers, not the members of a group that replicates itself.", ja: "単体のサーバー向け。製品の機能で複製するグループのメンバーには使用しない。"}
 replica-host-runs-the-machine-version: {en: "The VMs must keep a configuration version that the older hosts support, or their replicas do not start.", ja: 仮想マシンの構成バージョンを、古い側のホストが対応するものに保つ必要がある。そうしないとレプリカは起動しない。}
-configmgr-passive-server-prerequisites: {en: "The content library must lie on a share that outlasts the failure, and neither site server may be a distribution point.", ja: コンテンツ ライブラリは障害の影響を受けない共有に置き、どちらのサイト サーバーも配布ポイントにしない。}
+configmgr-passive-server-prerequisites: {en: "The content library must be on a share that survives the failure, and neither site server may be a distribution point.", ja: コンテンツ ライブラリは障害の影響を受けない共有に置き、どちらのサイト サーバーも配布ポイントにしない。}
 vhd-set-replica-through-wmi: {en: "A VHD Set is replicated only through WMI, as a collection, and between host clusters.", ja: VHD セットは、ホスト クラスター間でコレクションとしてレプリケートする。操作は WMI からに限られる。}
 unreplicated-volumes: {en: "Its disks must not be on replicated volumes.", ja: "ディスクをレプリケートされるボリュームに置かないこと。"}
-stateless: {en: "The servers must keep no data of their own.", ja: "ステートレスなサーバーに限る。"}
+stateless: {en: "The servers must be stateless.", ja: "ステートレスなサーバーに限る。"}
 
 # The platform
 replica-from-2012: {en: "It needs hosts with Windows Server 2012 or later.", ja: Windows Server 2012 以降のホストが必要。}
@@ -59,8 +59,8 @@ sql-fci-not-before-2008: {en: "In guests it needs SQL Server 2008 or later.", ja
 sql-storage-keeps-the-write-order: {en: "The order of writes has to be kept across data and logs.", ja: データとログの間で、書き込み順序の保持が必要。}
 sql-moves-live: {en: "Live migration is supported too.", ja: "ライブ マイグレーションも使用できる。"}
 sql-snapshots-need-vss: {en: "A backup of the whole VM has to use VSS.", ja: 仮想マシン全体のバックアップには VSS の使用が必要。}
-fci-can-hold-an-availability-replica: {en: "The FCI and a remote instance form an availability group, with manual failover.", ja: "FCI と遠隔地のインスタンスで可用性グループを構成する。切り替えは手動。"}
-sql-asynchronous-group: {en: "The availability group uses asynchronous commit, with manual failover.", ja: "非同期コミットの可用性グループとして構成する。切り替えは手動。"}
+fci-can-hold-an-availability-replica: {en: "The FCI and a remote instance form an availability group, with manual failover.", ja: "FCI と遠隔地のインスタンスで可用性グループを構成する。フェールオーバーは手動。"}
+sql-asynchronous-group: {en: "The availability group uses asynchronous commit, with manual failover.", ja: "非同期コミットの可用性グループとして構成する。フェールオーバーは手動。"}
 sql-read-scale-group: {en: "A read-scale availability group has no automatic failover.", ja: "読み取りスケール可用性グループとして構成する。自動では切り替わらない。"}
 sql-mirroring-deprecated: {en: "Mirroring is deprecated since SQL Server 2012.", ja: ミラーリングは SQL Server 2012 以降で非推奨。}
 
@@ -80,7 +80,7 @@ exchange-no-nlb-in-a-dag: {en: "Not on members of a DAG.", ja: DAG のメンバ�
 dc-several-controllers: {en: "Run two or more domain controllers on different hosts.", ja: "2 台以上のドメイン コントローラーを別々のホストに置く。"}
 dc-replica-supported: {en: "Hosts and guests need Windows Server 2012 or later (VM-Generation ID). An unplanned failover loses changes not yet replicated.", ja: "ホストとゲストが Windows Server 2012 以降であること (VM-GenerationID で保護)。計画外のフェールオーバーでは、未複製の変更を失う。"}
 dc-replica-old-guest: {en: "Guests before 2012 lack the VM-Generation ID, so an unplanned failover risks a USN rollback.", ja: 2012 より前のゲストは VM-GenerationID に対応せず、計画外のフェールオーバーで USN ロールバックのおそれがある。}
-old-controller-is-not-copied-by-volume: &old_controller {en: "A domain controller before 2012 cannot detect that it starts from an older copy.", ja: 2012 より前のドメイン コントローラーは、古い複製から起動したことを検出できない。}
+old-controller-is-not-copied-by-volume: &old_controller {en: "A domain controller before 2012 cannot detect that it starts from an older replica.", ja: 2012 より前のドメイン コントローラーは、古いレプリカから起動したことを検出できない。}
 old-controller-does-not-go-to-azure: *old_controller
 controllers-are-backed-up-inside: {en: "Back up the system state inside the guest.", ja: ゲスト OS 内でシステム状態をバックアップする。}
 clients-find-a-controller-themselves: {en: "Clients find a domain controller by themselves.", ja: クライアントは、ドメイン コントローラーを自身で検索する。}
@@ -97,12 +97,12 @@ dhcp-is-a-clustered-role: {en: "DHCP runs as a clustered role.", ja: "DHCP を�
 dfs-replication-keeps-copies: {en: "DFS Replication needs a domain and NTFS.", ja: "DFS レプリケーションには、ドメインと NTFS が必要。"}
 dfs-member-is-not-replicated: {en: "The server must not be a writable member of DFS Replication.", ja: "DFS レプリケーションの書き込み可能なメンバーには使用できない。"}
 users-files-on-general-use-cluster: {en: "Use the role “File Server for general use”.", ja: "汎用ファイル サーバーとして構成する。"}
-clustered-file-server-can-be-replicated: {en: "DFS Replication can copy from a clustered file server.", ja: "クラスター化したファイル サーバーから DFS レプリケーションで複製する。"}
+clustered-file-server-can-be-replicated: {en: "DFS Replication can replicate from a clustered file server.", ja: "クラスター化したファイル サーバーから DFS レプリケーションで複製する。"}
 sofs-not-before-2012: {en: "A Scale-Out File Server needs guests with 2012 or later.", ja: スケールアウト ファイル サーバーには 2012 以降のゲストが必要。}
 home-folders-not-on-sofs: {en: "A Scale-Out File Server is not advised for users' files.", ja: スケールアウト ファイル サーバーは、ユーザーのファイルには推奨されない。}
 sofs-for-application-data: {en: "Use the role “Scale-Out File Server”.", ja: "スケールアウト ファイル サーバーとして構成する。"}
 application-data-not-on-general-use-cluster: {en: "A Scale-Out File Server suits better.", ja: "スケールアウト ファイル サーバーが推奨される。"}
-web-servers-stand-ready-elsewhere: {en: "Servers without state can stand ready at another site.", ja: ステートレスなサーバーは、別のサイトに待機させておける。}
+web-servers-stand-ready-elsewhere: {en: "Stateless servers can be on standby at another site.", ja: ステートレスなサーバーは、別のサイトに待機させておける。}
 rd-broker-clustered-before-2012: {en: "As a clustered broker without shared disks, up to 2008 R2.", ja: 2008 R2 までは、共有ディスクなしでブローカーをクラスター化できる。}
 rd-broker-active-active-from-2012: {en: "Several active brokers share one SQL Server database.", ja: "複数のブローカーを同時に稼働させ、SQL Server のデータベースを共有する。"}
 rd-broker-not-clustered-from-2012: {en: "From 2012 on, the broker cannot be a clustered role.", ja: 2012 以降、ブローカーはクラスターの役割にできない。}
@@ -112,7 +112,7 @@ message-queuing-is-a-clustered-role: {en: "It runs as a clustered role.", ja: "�
 
 # Server applications
 sharepoint-farm: {en: "The farm has several servers in each tier.", ja: "各層に複数のサーバーを置くファームとして構成する。"}
-sharepoint-standby-farm: {en: "SQL Server copies the content databases to a standby farm.", ja: "スタンバイ ファームを置き、コンテンツ データベースを SQL Server の機能で複製する。"}
+sharepoint-standby-farm: {en: "SQL Server replicates the content databases to a standby farm.", ja: "スタンバイ ファームを置き、コンテンツ データベースを SQL Server の機能で複製する。"}
 sharepoint-machines-are-not-replicated: {en: "Microsoft excludes replication of a running farm. Use a standby farm or Azure Site Recovery.", ja: 稼働中のファームの仮想マシンはレプリケートできない。スタンバイ ファームか Azure Site Recovery を使用する。}
 sharepoint-volumes-are-not-replicated: {en: "Microsoft excludes SAN replication of a running farm. Use a standby farm or Azure Site Recovery.", ja: 稼働中のファームのディスクは SAN でレプリケートできない。スタンバイ ファームか Azure Site Recovery を使用する。}
 sharepoint-is-not-backed-up-while-running: {en: "Not from the hosts while the farm runs: back up inside the guests, or shut the farm down first.", ja: ファームの稼働中はホスト側から取得できない。ゲスト OS 内で取得するか、先にファームを停止する。}

@@ -32,12 +32,12 @@ no-workload: {en: there is no workload, ja: ワークロードがない}
 likewise: {en: "{first} and likewise {names}", ja: "{first} ({names}も同様)"}
 names.more: {en: "{names} and {n} more", ja: "{names}ほか {n} 件"}
 lost.overridden: {en: "“{to}” is an approved exception", ja: "例外承認により「{to}」を採用する"}
-lost.barred: {en: "its verdict rules it out", ja: 採用できない判定である}
-lost.verdict: {en: "“{to}” has a better verdict", ja: "「{to}」のほうが判定がよい"}
+lost.barred: {en: "its rating rules it out", ja: 採用できない判定である}
+lost.verdict: {en: "“{to}” has a better rating", ja: "「{to}」のほうが判定がよい"}
 lost.planned: {en: "“{to}” is planned", ja: "計画は「{to}」である"}
 lost.merits: {en: "“{to}” has more advantages", ja: "「{to}」のほうが利点が多い"}
 lost.merits-of: {en: "“{to}” has more advantages ({numbers})", ja: "「{to}」のほうが利点が多い ({numbers})"}
-lost.wished: {en: "“{to}” is the stated preference", ja: "希望は「{to}」である"}
+lost.wished: {en: "“{to}” is the specified preference", ja: "希望は「{to}」である"}
 lost.order: {en: "no requirement separates the two, so the default, “{to}”, stays", ja: "要件の上では差がないため、標準の「{to}」とする"}
 lost.unacceptable: {en: no option of this decision is acceptable, ja: この決定事項には採用できる選択肢がない}
 lost.open: {en: "it may still be chosen over “{to}” once the open questions are answered", ja: "未回答の質問によっては、「{to}」より優先される可能性がある"}
@@ -62,5 +62,5 @@ chain.not-needed: {en: "This design needs no decision on “{topic}”.", ja: "�
 chain.adds: {en: "It adds: {adds}.", ja: "追加するもの: {adds}。"}
 chain.full: {en: Full text, ja: 詳しい説明}
 chain.others: {en: Other options, ja: ほかの選択肢}
-chain.more: {en: "--option explains another option, --full prints every reason, and the verb knowledge shows a record in brackets.", ja: "ほかの選択肢の理由は --option、すべての根拠は --full、角かっこ内の根拠は knowledge コマンドで表示できます。"}
+chain.more: {en: "--option explains another option, --full prints every reason, and the knowledge command shows a record in brackets.", ja: "ほかの選択肢の理由は --option、すべての根拠は --full、角かっこ内の根拠は knowledge コマンドで表示できます。"}
 chain.as-it-stands: {en: "{reason} The rules alone, with no answer changed: {arguments}", ja: "{reason}回答を変えずにルールだけを適用した場合: {arguments}"}

@@ -2,14 +2,14 @@
 column.design: {en: Design, ja: 構成案}
 column.hosts: {en: Hosts, ja: ホスト (台)}
 column.licences: {en: Windows core licences, ja: Windows ライセンス (コア)}
-column.outage-after: {en: "Longest outage after {events}", ja: "{events}の最長の停止時間"}
-column.outage-after.at: {en: "Longest outage at {sites} after {events}", ja: "{events}の{sites}の最長の停止時間"}
+column.outage-after: {en: "Longest downtime after {events}", ja: "{events}の最長の停止時間"}
+column.outage-after.at: {en: "Longest downtime at {sites} after {events}", ja: "{events}の{sites}の最長の停止時間"}
 column.vms: {en: VMs, ja: 対象}
 column.local: {en: Protection within the site, ja: ホスト障害への備え}
-column.remote: {en: "Second copy", ja: "複製の方式"}
+column.remote: {en: "Replication", ja: "複製の方式"}
 column.method: {en: Method, ja: 方式}
-column.outage: {en: Outage, ja: 停止時間}
-column.loss: {en: Data lost, ja: データ損失}
+column.outage: {en: Downtime, ja: 停止時間}
+column.loss: {en: Data loss, ja: データ損失}
 column.support.microsoft: {en: "Microsoft's support and its conditions", ja: Microsoft のサポートと条件}
 column.support.vendor: {en: Support and its conditions, ja: サポートと条件}
 column.shared-storage: {en: Shared storage, ja: 共有ストレージ}
@@ -24,8 +24,8 @@ marked.chosen: {en: "{word}", ja: "◎ {word}"}
 marked.possible: {en: "{word}", ja: "○ {word}"}
 marked.doubtful: {en: "{word}", ja: "△ {word}"}
 marked.ruled-out: {en: "{word}", ja: "× {word}"}
-misses.not-met: {en: "misses the requirement on {what}", ja: "{what}の要件を満たさない"}
-misses.at-risk: {en: "may miss the requirement on {what}", ja: "{what}の要件を満たさないおそれがある"}
+misses.not-met: {en: "does not meet the requirement for {what}", ja: "{what}の要件を満たさない"}
+misses.at-risk: {en: "may not meet the requirement for {what}", ja: "{what}の要件を満たさないおそれがある"}
 misses.after: {en: "{what} after {event}", ja: "{event}に、{what}"}
 takes: {en: "adds {what}", ja: "{what}を追加"}
 
@@ -33,7 +33,7 @@ variants: {en: "We compared the {count} designs {table} for the same VMs.", ja: 
 variants.s2d:
   en: Storage Spaces Direct (S2D) pools the drives of the hosts and needs no storage system. In return, the team that runs the hosts also runs the storage.
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
-variants.slowest: {en: "The outage shown is that of the system that recovers last.", ja: "停止時間は、復旧が最も遅いシステムの値である。"}
+variants.slowest: {en: "The downtime shown is that of the system that recovers last.", ja: "停止時間は、復旧が最も遅いシステムの値である。"}
 variants.manual: {en: "a failed host's VMs are not restarted automatically", ja: "故障したホストの仮想マシンを自動では再起動しない"}
 variants.manual.for: {en: "an operator has to recover {whom} after a host failure", ja: "ホストの障害時に、{whom}の復旧が手動になる"}
 variants.cost: {en: "It costs about {times} times as much as design {number}.", ja: "費用は案 {number} の約 {times} 倍。"}
@@ -52,16 +52,16 @@ protection: {en: 'Protection of each system', ja: システムごとの保護方
 host.restart-and-live-migration:
   en: The host cluster restarts the VMs of a failed host, and moves running ones for maintenance.
   ja: ホスト クラスターは、故障したホストの仮想マシンを自動で再起動し、保守時は稼働させたまま別のホストへ移動する。
-host.restart-only: {en: "A move for maintenance causes a short outage; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
+host.restart-only: {en: "A move for maintenance causes brief downtime; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
 host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failure, the cluster restarts the VMs.", ja: 保守時の移動にはシャットダウンが必要である。故障時は、クラスターが自動で再起動する。}
-host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the second copy.", ja: クラスターによる再起動がないため、ホストの障害には複製だけで備える。}
+host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the replica.", ja: クラスターによる再起動がないため、ホストの障害にはレプリカだけで備える。}
 host.restore: {en: "No cluster restarts the VMs. After a host failure they are restored from the backup to a replacement host.", ja: "クラスターによる再起動はない。ホストの障害時は、バックアップから代替のホストに復元する。"}
 host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
 host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
-partners: {en: "Where a system has several servers ({whom}), one that is already running takes over.", ja: "{whom}では、1 台が停止しても、残るサーバーが処理を引き継ぐ。"}
-partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
-partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is already running and takes over.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
-partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is already running and takes over.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、複数のサーバーを稼働させ、残るサーバーが引き継ぐ。"}
+partners: {en: "Where a system has several servers ({whom}), failover goes to one that is running.", ja: "{whom}では、1 台が停止しても、残るサーバーにフェールオーバーする。"}
+partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
+partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
+partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is kept running for failover.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
   ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。
@@ -72,18 +72,18 @@ methods.site-loss: {en: "The table {table} compares the methods that protect **{
 methods.site-loss.caption: {en: "{whom}: protection against the loss of the site", ja: "{whom}の災害対策の比較"}
 methods.distant: {en: "The other methods are judged for a second site far away.", ja: "採用しなかった方式は、遠隔地に第 2 サイトを設ける前提で評価した。"}
 required: {en: "Requirement: {limits}.", ja: "要件: {limits}。"}
-limit.rto: {en: "back within {time}", ja: "{time}以内に復旧"}
-limit.rto.none: {en: no outage, ja: 無停止}
-limit.rpo: {en: "at most {time} of data lost", ja: "データ損失{time}以内"}
-limit.rpo.none: {en: no data lost, ja: データ損失なし}
-limit.none: {en: "no limit on the outage", ja: "停止時間の上限なし"}
+limit.rto: {en: "RTO {time}", ja: "RTO {time}"}
+limit.rto.none: {en: no downtime, ja: 無停止}
+limit.rpo: {en: "RPO {time}", ja: "RPO {time}"}
+limit.rpo.none: {en: no data loss, ja: データ損失なし}
+limit.none: {en: "no RTO", ja: "RTO は未指定"}
 for: {en: "For {whom}: {text}", ja: "{whom}は、{text}"}
 but: {en: "For {whom}: **{word}**.", ja: "ただし、{whom}は「{word}」。"}
 wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復旧待ちを含めると、{total})"}
-times-of-methods: {en: "For {whom}, these are the times of the methods; the outage in this design is not known until the open questions are answered.", ja: "{whom}の時間は、各方式の計画値である。本設計での復旧時間は、未回答の項目が決まるまで確定しない。"}
+times-of-methods: {en: "For {whom}, these are the times of the methods; the downtime in this design is not known until the open questions are answered.", ja: "{whom}の時間は、各方式の計画値である。本設計での復旧時間は、未回答の項目が決まるまで確定しない。"}
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: "These hosts always keep it.", ja: "本設計のホストでは、常に保持される。"}
-combined: {en: "shared disks and two layers of clusters are harder to run, so the house rule advises against it", ja: "ゲスト間の共有ディスクとクラスターの二層化で運用が複雑になるため、社内基準では推奨しない"}
+combined: {en: "shared disks and two layers of clusters are harder to run, so we advise against it", ja: "ゲスト間の共有ディスクとクラスターの二層化で運用が複雑になるため、本書では推奨しない"}
 combined.other-view: {en: "Microsoft does recommend the combination.", ja: "ただし、Microsoft は併用を推奨している。"}
 adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
 adds.nothing.unneeded: {en: "adds no VM, but needs more set-up than the requirement calls for", ja: "仮想マシンの追加は不要だが、要件を満たすうえでは必要ない"}
@@ -105,13 +105,13 @@ adds.part.file-server: {en: "a file server", ja: "ファイル サーバー"}
 adds.part.usb-server: {en: "a USB device server", ja: "USB デバイス サーバー"}
 adds.part.witness: {en: "a witness", ja: "クォーラム監視"}
 adds.part.backup: {en: "an off-site backup", ja: "遠隔地バックアップ"}
-adds.part.backup-store: {en: "a backup store", ja: "バックアップ保管先"}
+adds.part.backup-store: {en: "a backup repository", ja: "バックアップ保存先"}
 adds.part.azure: {en: "an Azure subscription", ja: "Azure のサブスクリプション"}
 support-of-method:
   en: The statements on support concern the method; the operating system of these VMs is itself out of support.
   ja: サポートの記載は方式についてのものである。対象の仮想マシンには、OS 自体のサポートが終了したものがある。
 room-unchecked: {en: "The hosts are sized for the chosen method only.", ja: "ホストのサイジングは、採用した方式だけを対象とする。"}
-balancing: {en: "Load balancing would suit only VMs that keep no data of their own, and none is known to be of that kind.", ja: "負荷分散はデータを持たないサーバー向けの方式であり、該当すると確認できた仮想マシンはない。"}
+balancing: {en: "Load balancing suits only stateless VMs, and none is known to be stateless.", ja: "負荷分散はステートレスなサーバー向けの方式であり、該当すると確認できた仮想マシンはない。"}
 
 two-layers.ag: {en: "The availability group of {whom} is itself a failover cluster, so this design has two layers of clusters.", ja: "{whom}の可用性グループもフェールオーバー クラスターであるため、本設計ではクラスターが二層になる。"}
 two-layers.dag: {en: "The database availability group (DAG) of {whom} is itself a failover cluster, so this design has two layers of clusters.", ja: "{whom}のデータベース可用性グループ (DAG) もフェールオーバー クラスターであるため、本設計ではクラスターが二層になる。"}
@@ -150,38 +150,38 @@ guests.any: {en: Any, ja: 問わない}
 copy.extended: {en: "{what} (extended to {site})", ja: "{what} (さらに{site}へ拡張)"}
 copy.peers.label: {en: domain controllers at other sites, ja: 他サイトのドメイン コントローラーで代替}
 copy.peers.meanwhile: {en: "A domain controller at another site takes over first; the restore only replaces the lost ones.", ja: "被災時は、まず他サイトのドメイン コントローラーが処理を引き継ぐ。復元は、失われた仮想マシンを戻すために行う。"}
-copy.peers: {en: "The domain controllers need no copy, because those at the other sites hold the same directory.", ja: "ドメイン コントローラーは、ほかのサイトでも同じディレクトリを保持しているため、複製は不要である。"}
-copy.nothing: {en: "This design keeps no copy of {whom} elsewhere. A backup at the same site would be lost too, so without an off-site backup, recovery means a rebuild.", ja: "{whom}は別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
-copy.nothing.at-all: {en: "No copy of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
-copy.same-site: {en: "The copy of {whom} is at the same site and would be lost with it.", ja: "{whom}の複製は同じサイト内にあるため、サイトの被災への備えにはならない。"}
-copy.application: {en: "A running server at {sites} keeps an up-to-date copy and can take over ({whom}).", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
-copy.hyper-v-replica: {en: "Hyper-V Replica copies {whom} to {sites}, where the copies stay off until an operator starts them.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は担当者がレプリカを起動する。"}
-copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs, and an operator puts it into service.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は担当者が切り替える。}
+copy.peers: {en: "The domain controllers need no replica, because those at the other sites hold the same directory.", ja: "ドメイン コントローラーは、ほかのサイトでも同じディレクトリを保持しているため、複製は不要である。"}
+copy.nothing: {en: "This design keeps no replica of {whom} elsewhere. A backup at the same site would be lost too, so without an off-site backup, recovery means a rebuild.", ja: "{whom}は別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
+copy.nothing.at-all: {en: "No replica of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
+copy.same-site: {en: "The replica of {whom} is at the same site and would be lost with it.", ja: "{whom}のレプリカは同じサイト内にあるため、サイトの被災への備えにはならない。"}
+copy.application: {en: "A running server at {sites} keeps an up-to-date replica for failover ({whom}).", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
+copy.hyper-v-replica: {en: "Hyper-V Replica replicates {whom} to {sites}; failover is manual.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は手動でフェールオーバーする。"}
+copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs; failover is manual.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は手動でフェールオーバーする。}
 copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}
-copy.storage-replica: {en: "Storage Replica copies the volumes, and an operator starts the VMs from the copy.", ja: 記憶域レプリカはボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
-copy.array-replication: {en: "The storage systems copy the volumes, and an operator starts the VMs from the copy.", ja: ストレージ装置がボリュームを複製し、被災時は担当者が複製先で仮想マシンを起動する。}
-copy.vendor-replication: {en: "Another vendor's product copies {whom} to {sites}, and an operator starts the copies with it.", ja: "{whom}は他社製品で{sites}に複製し、被災時は担当者がその製品で複製を起動する。"}
+copy.storage-replica: {en: "Storage Replica replicates the volumes; failover is manual.", ja: 記憶域レプリカはボリュームを複製し、被災時は手動でフェールオーバーする。}
+copy.array-replication: {en: "The storage systems replicate the volumes; failover is manual.", ja: ストレージ装置がボリュームを複製し、被災時は手動でフェールオーバーする。}
+copy.vendor-replication: {en: "Another vendor's product replicates {whom} to {sites}; failover is manual.", ja: "{whom}は他社製品で{sites}に複製し、被災時は担当者がその製品でフェールオーバーする。"}
 copy.stretched-cluster: {en: "The cluster has hosts and storage in both locations, so VMs can restart in the one that remains.", ja: "クラスターのホストとストレージを 2 つの建物に置くため、被災していない側で仮想マシンを再起動できる。"}
-copy.azure-site-recovery: {en: "Azure Site Recovery copies whole VMs to Azure, where an operator starts them.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は担当者が切り替える。}
+copy.azure-site-recovery: {en: "Azure Site Recovery replicates whole VMs to Azure; failover is manual.", ja: Azure Site Recovery は仮想マシン全体を Azure に複製し、被災時は手動でフェールオーバーする。}
 copy.backup-restore: {en: "After a disaster, an operator restores {whom} from the off-site backup to replacement hosts. The recovery time holds only if these hosts and their storage are ready when the restore is due to start; they are not on the order list.", ja: "{whom}は、被災後に遠隔地バックアップから代替のホストへ復元する。代替のホストとストレージは調達品に含まない。復旧時間は、復元の開始までにこれらを用意できることを前提とする。"}
-replica.would: {en: "Hyper-V Replica to a second site would limit the expected data loss to {loss}, and an operator would start the copies.", ja: "Hyper-V レプリカで第 2 サイトに複製すれば、データ損失を{loss} (計画値) に抑えられる。レプリカは担当者が起動する。"}
-replica.would.sites: {en: "Hyper-V Replica between the sites would limit the expected data loss to {loss}, and an operator would start the copies.", ja: "Hyper-V レプリカでサイト間に複製すれば、データ損失を{loss} (計画値) に抑えられる。レプリカは担当者が起動する。"}
-replica.takes: {en: "That takes hosts at that site, a line, and a Replica Broker on each cluster that receives copies, also for failing back.", ja: "これには、複製先のホストと回線のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。"}
-replica.takes.standalone: {en: "That takes hosts at that site and a line.", ja: "これには、複製先のホストと回線が必要である。"}
-replica.takes.sites: {en: "That takes spare capacity at the receiving site, enough bandwidth, and a Replica Broker on each cluster that receives copies, also for failing back.", ja: "これには、複製先の空き容量と回線の帯域幅のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。"}
+replica.would: {en: "Hyper-V Replica to a second site would limit the expected data loss to {loss}, with manual failover.", ja: "Hyper-V レプリカで第 2 サイトに複製すれば、データ損失を{loss} (計画値) に抑えられる。フェールオーバーは手動で行う。"}
+replica.would.sites: {en: "Hyper-V Replica between the sites would limit the expected data loss to {loss}, with manual failover.", ja: "Hyper-V レプリカでサイト間に複製すれば、データ損失を{loss} (計画値) に抑えられる。フェールオーバーは手動で行う。"}
+replica.takes: {en: "That needs hosts at that site, a WAN link, and a Replica Broker on each cluster that receives replicas, also for failing back.", ja: "これには、複製先のホストと回線のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。"}
+replica.takes.standalone: {en: "That needs hosts at that site and a WAN link.", ja: "これには、複製先のホストと回線が必要である。"}
+replica.takes.sites: {en: "That needs spare capacity at the receiving site, enough bandwidth, and a Replica Broker on each cluster that receives replicas, also for failing back.", ja: "これには、複製先の空き容量と回線の帯域幅のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。"}
 replica.not-for: {en: "It cannot be used for {whom}, which would need another method.", ja: "ただし、{whom}には使用できないため、別の方式が必要になる。"}
 replica.ruled-out: {en: "Hyper-V Replica cannot be used with this configuration, so a copy at another site would need a different method.", ja: "本構成では Hyper-V レプリカを使用できないため、別のサイトに複製する場合は、ほかの方式が必要になる。"}
 excludes: {en: "That rules it out for {whom}.", ja: "このため、{whom}は対象外である。"}
 only-for: {en: "only for {whom}", ja: "{whom}に限る"}
 clauses: {en: "{one}; {other}", ja: "{one}。{other}"}
-by-hand: {en: "an operator has to start the copy", ja: "手動の起動が必要"}
-rto.not-met: {en: "recovers too slowly", ja: "復旧が間に合わない"}
-rto.at-risk: {en: "may recover too slowly", ja: "復旧が間に合わないおそれ"}
-rpo.not-met: {en: "loses more data than allowed", ja: "データ損失が要件を超える"}
-rpo.at-risk: {en: "may lose more data than allowed", ja: "データ損失が要件を超えるおそれ"}
+by-hand: {en: "failover is manual", ja: "フェールオーバーは手動"}
+rto.not-met: {en: "exceeds the RTO", ja: "RTO を超える"}
+rto.at-risk: {en: "may exceed the RTO", ja: "RTO を超えるおそれ"}
+rpo.not-met: {en: "exceeds the RPO", ja: "RPO を超える"}
+rpo.at-risk: {en: "may exceed the RPO", ja: "RPO を超えるおそれ"}
 with-guests: {en: "{hosts} with {guests}", ja: "{hosts}と{guests}の併用"}
 further-copy: {en: a further copy at another site, ja: 別サイトにも複製}
-preferred: {en: "“{option}” was selected expressly, although more speaks for “{better}”.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
+preferred: {en: "“{option}” was specified, although “{better}” has more advantages.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
 column.target: {en: "Kept at", ja: "複製先"}
@@ -201,7 +201,7 @@ variants.name: {en: "{number}: {name}", ja: "案 {number}　{name}"}
 chosen.missed: {en: "meets more requirements than design {number}", ja: "案 {number} より多くの要件を満たす"}
 chosen.by_hand: {en: "restarts VMs automatically, unlike design {number}", ja: "案 {number} と異なり、自動で再起動する"}
 chosen.restart: {en: "restarts VMs automatically; design {number} saves too little to give that up", ja: "自動で再起動する。案 {number} には、それを手放すほどの費用の差がない"}
-chosen.overruled: {en: "follows a stated preference that design {number} does not", ja: "案 {number} では反映できない希望を反映できる"}
+chosen.overruled: {en: "follows a specified preference that design {number} does not", ja: "案 {number} では反映できない希望を反映できる"}
 chosen.at_risk: {en: "puts fewer requirements at risk than design {number}", ja: "未達のおそれがある要件が、案 {number} より少ない"}
 chosen.unknown: {en: "design {number} cannot be assessed without further answers", ja: "案 {number} は、追加の回答がないと判定できない"}
 chosen.cost: {en: "costs less than design {number}", ja: "案 {number} より費用が低い"}
@@ -215,8 +215,8 @@ on-cluster: {en: "{guests} and the {hosts}", ja: "{guests}と{hosts}"}
 proposed-target: {en: "Recovering at {targets} is our proposal, and the hosts there are sized for it.", ja: "復旧先 ({targets}) は本書の提案であり、そのホストは受け入れ分を含めて算定している。"}
 rules-out.site-loss: {en: "It cannot be combined with {method}.", ja: "{method}とは併用できない。"}
 rules-out.host-loss: {en: "The {method} within the site would have to be given up.", ja: "サイト内の{method}は、構成できなくなる。"}
-instead.site-loss: {en: "It cannot be combined with {method}, so the method for the second copy would change to “{instead}”.", ja: "{method}とは併用できないため、災害対策の複製も{instead}で行うことになる。"}
+instead.site-loss: {en: "It cannot be combined with {method}, so the replication method would change to “{instead}”.", ja: "{method}とは併用できないため、災害対策の複製も{instead}で行うことになる。"}
 instead.host-loss: {en: "It cannot be combined with {method}, so the protection within the site would change to “{instead}”.", ja: "{method}とは併用できないため、サイト内の保護は{instead}で行うことになる。"}
-peer-answers: {en: "not needed, because another controller answers", ja: "残るドメイン コントローラーが応答するため不要"}
+peer-answers: {en: "not needed, because another domain controller answers", ja: "残るドメイン コントローラーが応答するため不要"}
 leaves.site-loss: {en: "That would leave the requirement for a disaster unmet.", ja: "このため、被災時の要件を満たせなくなる。"}
 leaves.host-loss: {en: "That would leave the requirement for a host failure unmet.", ja: "このため、ホスト障害時の要件を満たせなくなる。"}

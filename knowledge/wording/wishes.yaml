@@ -1,2 +1,2 @@
 # After the status: wishes and plans that are built against the advice.
-discouraged: {en: "Built as asked, although discouraged: {items}.", ja: "希望または計画に従い採用したが、推奨しないもの: {items}。"}
+discouraged: {en: "Built as requested, against our advice: {items}.", ja: "ご要望により{items}を採用するが、本書では推奨しない。"}
