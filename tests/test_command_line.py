@@ -93,7 +93,7 @@ def test_what_cannot_be_met_gives_1_and_the_advice_all_the_same(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     assert command_line.main(["report", WISH, "--lang", "en"]) == 1
-    assert "What cannot be built as stated" in capsys.readouterr().out
+    assert "What cannot be built as specified" in capsys.readouterr().out
     # a check tells it too, and gives 0 to whatever can be used
     assert command_line.main(["check", WISH, "--lang", "en"]) == 0
     assert "the preferred option, guest cluster, is not supported" in capsys.readouterr().out
@@ -224,7 +224,7 @@ def test_why_tells_one_option_and_what_it_lost_by(capsys: pytest.CaptureFixture[
     first, second, *others = told.splitlines()
     assert first == "# D1 Storage of the guest cluster (SQL)"
     assert second.startswith("  shared VHDX: not applicable. Against: R1")
-    assert second.endswith("its verdict rules it out")
+    assert second.endswith("its rating rules it out")
     assert not any(one.startswith("  in-guest iSCSI: ") for one in others)
     assert command_line.main([*asked, "--lang", "ja"]) == 0
     assert "採用できない判定である\n" in capsys.readouterr().out

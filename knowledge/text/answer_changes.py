@@ -22,11 +22,12 @@ def action_text_for_exact_value(
 ) -> str:
     """Return the action that sets exactly this value; empty if the catalogue has no such text.
 
-    The general text of the question expects a figure, so it is not used for "none", "unknown" or
-    "no limit".
+    The general text of the question expects a figure, so it is not used for "none", "unknown",
+    "not stated" or "no limit".
     """
-    is_word = value == NO_LIMIT or value in ("none", UNKNOWN)
-    keys = [f"remedies.exact.{question}.{value}"]
+    is_word = value == NO_LIMIT or value in ("none", "not-stated", UNKNOWN)
+    word = "no-limit" if value == NO_LIMIT else value
+    keys = [f"remedies.exact.{question}.{word}"]
     if not is_word:
         keys.append(f"remedies.exact.{question}")
     return first_existing_phrase(keys, language, who=who, value=value_text)

@@ -135,3 +135,233 @@ exact.offsite.azure_mbps: {en: "provide {value} Mbps from {who} to Azure", ja: "
 exact.offsite.restore_mb_s: {en: "provide {value} MB/s for restoring the off-site backup of {who}", ja: "{who}の遠隔地バックアップからの復元速度を{value} MB/s にする"}
 exact.wishes.guest_storage.none: {en: "give up the specified kind of shared storage for {who}", ja: "{who}の共有ストレージの種類の指定を取り下げる"}
 exact.wishes.host_storage.none: {en: "give up the specified kind of storage at {who}", ja: "{who}のストレージの種類の指定を取り下げる"}
+exact.replication_encryption.yes: {en: "encrypt the replication traffic", ja: "レプリケーションの通信を暗号化する"}
+exact.replication_encryption.no: {en: "accept unencrypted replication traffic", ja: "暗号化なしのレプリケーションを許容する"}
+exact.house_rules.combined_clustering.allow: {en: "allow guest clusters on a host cluster", ja: "ホスト クラスターとゲスト クラスターの併用を許容する"}
+exact.house_rules.combined_clustering.discourage: {en: "avoid guest clusters on a host cluster", ja: "ホスト クラスターとゲスト クラスターの併用を避ける方針にする"}
+exact.upgrade_to: {en: "upgrade the hosts at {who} to {value}", ja: "{who}のホストを{value}にアップグレードする"}
+exact.upgrade_to.none: {en: "keep the hosts at {who} on their present release", ja: "{who}のホストを現在のバージョンのままにする"}
+exact.host_trust.trusted: {en: "set up a trust between the domains of the hosts at {who}", ja: "{who}のホストのドメイン間に信頼関係を構成する"}
+exact.host_trust.untrusted: {en: "run the hosts at {who} in domains without a trust", ja: "{who}のホストを信頼関係のないドメインで運用する"}
+exact.host_trust.workgroup: {en: "run the hosts at {who} in a workgroup", ja: "{who}のホストをワークグループ構成にする"}
+exact.host_processors.other-generations: {en: "use processors of one vendor in all hosts at {who}", ja: "{who}の全ホストでプロセッサのメーカーを統一する"}
+exact.host_processors.other-makers: {en: "mix Intel and AMD hosts at {who}", ja: "{who}で Intel と AMD のホストを併用する"}
+exact.host_partners.no: {en: "accept a host at {who} that is alone with its processor vendor", ja: "{who}で、同じメーカーのプロセッサのホストがほかにない構成を許容する"}
+exact.host_roles.none: {en: "remove all roles but Hyper-V from the hosts at {who}", ja: "{who}のホストから Hyper-V 以外の役割を削除する"}
+exact.host_roles.others: {en: "move the domain controller role off the hosts at {who}", ja: "{who}のホストからドメイン コントローラーの役割を分離する"}
+exact.host_roles.domain-controller: {en: "run the domain controller role on the hosts at {who}", ja: "{who}のホストをドメイン コントローラーと兼用にする"}
+exact.host_edition: {en: "license the hosts of {who} with {value}", ja: "{who}のホストのエディションを{value}にする"}
+exact.shared_storage.virtual-san.yes: {en: "mirror the local drives of the hosts at {who} with a virtual SAN", ja: "{who}のホストの内蔵ドライブで仮想 SAN を構成する"}
+exact.virtual_san.copies.2: {en: "keep two copies in the virtual SAN at {who}", ja: "{who}の仮想 SAN のコピー数を 2 にする"}
+exact.virtual_san.copies.3: {en: "keep three copies in the virtual SAN at {who}", ja: "{who}の仮想 SAN のコピー数を 3 にする"}
+exact.virtual_san.arbiter.heartbeat: {en: "run the virtual SAN at {who} with heartbeat links instead of an arbiter", ja: "{who}の仮想 SAN をハートビート方式にする"}
+exact.virtual_san.arbiter.same-cluster: {en: "run the arbiter of the virtual SAN of {who} on its own hosts", ja: "{who}の仮想 SAN のアービターを同じホスト上に配置する"}
+exact.witness.two_places.no: {en: "keep all hosts of {who} in one location", ja: "{who}のホストを 1 か所に集約する"}
+exact.places.replication.none: {en: "do without storage replication between the locations of {who}", ja: "{who}の 2 か所の間でストレージを複製しない構成にする"}
+exact.places.replication.array-active: {en: "run the storage systems of {who} active-active", ja: "{who}のストレージ装置をアクティブ/アクティブ構成にする"}
+exact.places.replication.array-asynchronous: {en: "mirror the storage systems of {who} asynchronously", ja: "{who}のストレージを筐体間ミラー (非同期) にする"}
+exact.places.replication.storage-replica-asynchronous: {en: "run Storage Replica asynchronously between the locations of {who}", ja: "{who}の 2 か所の間を、記憶域レプリカによる非同期複製にする"}
+exact.places.arbiter.first: {en: "run the arbiter of the storage of {who} in building 1", ja: "{who}のストレージのアービターを建物 1 に配置する"}
+exact.places.arbiter.second: {en: "run the arbiter of the storage of {who} in building 2", ja: "{who}のストレージのアービターを建物 2 に配置する"}
+exact.places.arbiter.none: {en: "run the storage of {who} without an arbiter", ja: "{who}のストレージをアービターなしの構成にする"}
+exact.places.round_trip.more: {en: "accept a round trip above 5 ms between the locations of {who}", ja: "{who}の 2 か所の間で 5 ms を超える往復遅延を許容する"}
+exact.places.replicated_tb: {en: "replicate {value} TB of volumes at {who}", ja: "{who}でレプリケートするボリュームを{value} TB にする"}
+exact.witness.azure.keyless: {en: "let the hosts of {who} reach Azure Storage without access keys", ja: "{who}のホストからアクセス キーなしで Azure Storage に接続できるようにする"}
+exact.witness.azure.no: {en: "do without a cloud witness at {who}", ja: "{who}でクラウド監視を使用しない構成にする"}
+exact.witness.share.device: {en: "provide a witness share for {who} on a NAS or router", ja: "{who}のファイル共有監視用の共有を、NAS またはルーターに用意する"}
+exact.witness.share.other-site: {en: "provide a witness share for {who} at another site", ja: "{who}のファイル共有監視用の共有を、別のサイトに用意する"}
+exact.witness.share.same-cluster: {en: "keep the witness share of {who} on its own cluster", ja: "{who}のファイル共有監視用の共有を、同じクラスター上に配置する"}
+exact.witness.share.dfs: {en: "keep the witness share of {who} on DFS", ja: "{who}のファイル共有監視用の共有を、DFS 上に配置する"}
+exact.witness.share.none: {en: "do without a witness share at {who}", ja: "{who}でファイル共有監視を使用しない構成にする"}
+exact.local_controller.listed: {en: "add no domain controller at {who}", ja: "{who}にドメイン コントローラーを追加しないことにする"}
+exact.local_controller.outside: {en: "use an existing domain controller outside the hosts at {who}", ja: "{who}のホストの外部にある既設のドメイン コントローラーを使用する"}
+exact.local_controller.server: {en: "add a small server as a domain controller at {who}", ja: "{who}にドメイン コントローラー用の小型サーバーを追加する"}
+exact.guests_use_iscsi.yes: {en: "connect the guests at {who} to iSCSI storage", ja: "{who}のゲストを iSCSI ストレージに接続する"}
+exact.guests_use_iscsi.no: {en: "do without in-guest iSCSI at {who}", ja: "{who}でゲスト内 iSCSI を使用しない構成にする"}
+exact.vmm.no: {en: "manage {who} without Virtual Machine Manager", ja: "{who}を Virtual Machine Manager なしで管理する"}
+exact.virtualization_mode.yes: {en: "manage {who} in the virtualization mode of Windows Admin Center", ja: "{who}を Windows Admin Center の仮想化モードで管理する"}
+exact.virtualization_mode.no: {en: "manage {who} without the virtualization mode of Windows Admin Center", ja: "{who}を Windows Admin Center の仮想化モードなしで管理する"}
+exact.stop_action.save: {en: "save the VMs at {who} when their host shuts down", ja: "ホストの停止時に{who}の仮想マシンの状態を保存する"}
+exact.stop_action.shut-down: {en: "shut down the VMs at {who} with their host", ja: "ホストの停止時に{who}の仮想マシンをシャットダウンする"}
+exact.stop_action.turn-off: {en: "turn off the VMs at {who} when their host shuts down", ja: "ホストの停止時に{who}の仮想マシンの電源をオフにする"}
+exact.resiliency_period.240-seconds: {en: "keep the default resiliency period of 240 seconds at {who}", ja: "{who}の回復性の期間を既定の 240 秒にする"}
+exact.wishes.witness.usb-share: {en: "use a file share witness on a NAS or router at {who}", ja: "{who}で NAS またはルーター上のファイル共有監視を使用する"}
+exact.wishes.witness.nothing: {en: "run the cluster at {who} without a witness", ja: "{who}のクラスターをクォーラム監視なしの構成にする"}
+exact.wishes.placement.dynamic: {en: "let any host at {who} run any VM", ja: "{who}の仮想マシンを動的配置にする"}
+exact.wishes.placement.pinned: {en: "pin the VMs at {who} to the owner node of their CSV", ja: "{who}の仮想マシンを CSV の所有者ノードに固定する"}
+exact.wishes.disk_format: {en: "use {value} for the virtual disks at {who}", ja: "{who}の仮想ディスクを{value}形式にする"}
+exact.wishes.pool_resiliency: {en: "create the S2D volumes at {who} as “{value}”", ja: "{who}の S2D ボリュームを「{value}」で作成する"}
+exact.wishes.csv_file_system: {en: "format the CSVs at {who} with {value}", ja: "{who}の CSV を{value}でフォーマットする"}
+exact.wishes.network_pattern: {en: "build the host networks at {who} as “{value}”", ja: "{who}のホストのネットワークを「{value}」で構成する"}
+exact.smb3.server: {en: "serve the SMB 3 share at {who} from “{value}”", ja: "{who}の SMB 3 共有を「{value}」で提供する"}
+exact.smb3.user_shares.no: {en: "move user files off the file server for the VMs at {who}", ja: "{who}の仮想マシン用のファイル サーバーから、利用者のファイルを分離する"}
+exact.smb3.user_shares.yes: {en: "keep user files on the file server for the VMs at {who}", ja: "{who}の仮想マシン用のファイル サーバーに、利用者のファイルも配置する"}
+exact.s2d.attachment: {en: "attach the drives at {who} by “{value}”", ja: "{who}のドライブを「{value}」で接続する"}
+exact.s2d.alike.no: {en: "accept different drives in the hosts of {who}", ja: "{who}でホストごとに異なるドライブ構成を許容する"}
+exact.s2d.media.all-flash: {en: "use only SSD or NVMe drives for S2D at {who}", ja: "{who}の S2D をオールフラッシュ構成にする"}
+exact.s2d.media.hdd-and-cache: {en: "use hard disks with a flash cache for S2D at {who}", ja: "{who}の S2D をフラッシュ キャッシュ付きの HDD 構成にする"}
+exact.s2d.media.hdd-alone: {en: "use only hard disks for S2D at {who}", ja: "{who}の S2D を HDD だけの構成にする"}
+exact.s2d.network: {en: "connect the S2D hosts at {who} with “{value}”", ja: "{who}の S2D のホスト間を「{value}」で接続する"}
+exact.volumes.deduplication.none: {en: "turn off deduplication at {who}", ja: "{who}の重複除去を無効にする"}
+exact.volumes.deduplication.vdi: {en: "deduplicate only the VDI volumes at {who}", ja: "{who}の重複除去を VDI のボリュームに限定する"}
+exact.volumes.deduplication.servers: {en: "deduplicate the server volumes at {who}", ja: "{who}のサーバー用ボリュームで重複除去を有効にする"}
+exact.volumes.encryption.yes: {en: "encrypt the volumes at {who} with BitLocker", ja: "{who}のボリュームを BitLocker で暗号化する"}
+exact.volumes.encryption.no: {en: "leave the volumes at {who} unencrypted", ja: "{who}のボリュームを暗号化しないことにする"}
+exact.adapters_speed: {en: "fit the hosts at {who} with network adapters of “{value}”", ja: "{who}のホストに「{value}」の NIC を搭載する"}
+exact.switches: {en: "bring the number of switches at {who} to {value}", ja: "{who}のスイッチを{value}台にする"}
+exact.spare_hosts: {en: "size each cluster at {who} for N+{value}", ja: "{who}の各クラスターの予備ホストを{value}台にする"}
+exact.clusters.plan: {en: "divide the hosts at {who} into these clusters: {value}", ja: "{who}のホストをクラスター ({value}) に分割する"}
+exact.live_migration.rdma.yes: {en: "use RDMA for live migration at {who}", ja: "{who}のライブ マイグレーションに RDMA を使用する"}
+exact.live_migration.rdma.no: {en: "run live migration at {who} without RDMA", ja: "{who}のライブ マイグレーションを RDMA なしの構成にする"}
+exact.backup_over_management.yes: {en: "back up the hosts at {who} over the management network", ja: "{who}のバックアップに管理用ネットワークを使用する"}
+exact.backup_over_management.no: {en: "move backup traffic at {who} off the management network", ja: "{who}のバックアップの通信を管理用ネットワークから分離する"}
+exact.networks.guest-service.vlan.yes: {en: "put the VMs at {who} on VLANs", ja: "{who}の仮想マシンで VLAN を使用する"}
+exact.networks.guest-service.vlan.no: {en: "run the VMs at {who} without VLANs", ja: "{who}の仮想マシンを VLAN なしの構成にする"}
+exact.networks.csv.metric.automatic: {en: "let the cluster at {who} choose the metric of the CSV network", ja: "{who}の CSV 用ネットワークのメトリックを自動設定にする"}
+exact.networks.csv.metric.by-hand: {en: "give the CSV network at {who} the lowest metric", ja: "{who}の CSV 用ネットワークのメトリックを最小にする"}
+exact.offsite.azure.no: {en: "do without Azure Site Recovery at {who}", ja: "{who}で Azure Site Recovery を使用しない構成にする"}
+exact.offsite.backup.no: {en: "do without a restore from an off-site backup at {who}", ja: "{who}で遠隔地バックアップから復元しない構成にする"}
+exact.offsite.lead_hours: {en: "be ready to restore {who} within {value} h of a disaster", ja: "{who}の被災後、{value}時間以内に復元を開始できるようにする"}
+exact.offsite.new_store.second-site: {en: "keep the off-site backup of {who} at the second site", ja: "{who}の遠隔地バックアップを第 2 サイトに保管する"}
+exact.offsite.new_store.none: {en: "add no off-site backup repository for {who}", ja: "{who}の遠隔地バックアップの保存先を新設しないことにする"}
+exact.offsite.new_line.yes: {en: "order a WAN link from {who} to Azure", ja: "{who}から Azure への回線を新設する"}
+exact.offsite.new_line.no: {en: "use the existing WAN link from {who} to Azure", ja: "{who}から Azure への既設の回線を使用する"}
+exact.connected.no: {en: "do without a WAN link between the sites ({who})", ja: "サイト間 ({who}) を接続しない構成にする"}
+exact.trust.same-domain: {en: "join the hosts of both sites ({who}) to one domain", ja: "両サイト ({who}) のホストを同じドメインに参加させる"}
+exact.trust.trusted: {en: "set up a trust between the domains of the sites ({who})", ja: "サイト間 ({who}) でドメインの信頼関係を構成する"}
+exact.trust.untrusted: {en: "run the sites ({who}) in domains without a trust", ja: "両サイト ({who}) を信頼関係のないドメインで運用する"}
+exact.trust.workgroup: {en: "run the hosts of the sites ({who}) in a workgroup", ja: "サイト ({who}) のホストをワークグループ構成にする"}
+exact.round_trip.more: {en: "accept a round trip above 5 ms between the sites ({who})", ja: "サイト間 ({who}) で 5 ms を超える往復遅延を許容する"}
+exact.deployment: {en: "deploy {who} as “{value}”", ja: "{who}を「{value}」の構成にする"}
+exact.directory.outside.no: {en: "run all domain controllers of {who} on these hosts", ja: "{who}のドメイン コントローラーをすべてこれらのホストに配置する"}
+exact.directory.change_notification.no: {en: "disable change notification on the site links of {who}", ja: "{who}のサイト リンクで変更通知を無効にする"}
+exact.memory: {en: "give each VM of {who} {value} GB of memory", ja: "{who}の各仮想マシンのメモリを{value} GB にする"}
+exact.survive.guest-system.yes: {en: "protect {who} against a guest OS failure", ja: "{who}をゲスト OS 障害対策の対象にする"}
+exact.survive.service.yes: {en: "protect {who} against a service failure", ja: "{who}をサービス障害対策の対象にする"}
+exact.survive.isolation.yes: {en: "keep {who} running during a WAN failure", ja: "{who}を回線障害中も稼働できるようにする"}
+exact.survive.corruption.yes: {en: "protect {who} against data corruption", ja: "{who}をデータ破損対策の対象にする"}
+exact.survive.corruption.no: {en: "require no restore of {who} after data corruption", ja: "{who}をデータ破損対策の対象外にする"}
+exact.restore.loss: {en: "relax the RPO of {who} to {value} for data corruption", ja: "{who}のデータ破損時の RPO を{value}に緩和する"}
+exact.restore.outage: {en: "relax the RTO of {who} to {value} for data corruption", ja: "{who}のデータ破損時の RTO を{value}に緩和する"}
+exact.restore.back_to: {en: "keep backups of {who} for {value}", ja: "{who}のバックアップの保持期間を{value}にする"}
+exact.wishes.monitoring.heartbeat: {en: "monitor only the heartbeat of {who}", ja: "{who}のハートビートだけを監視する"}
+exact.wishes.monitoring.heartbeat-and-services: {en: "monitor the heartbeat and the services of {who}", ja: "{who}のハートビートとサービスを監視する"}
+exact.monitoring.trust.untrusted: {en: "run {who} in a domain that the hosts do not trust", ja: "{who}をホストと信頼関係のないドメインで運用する"}
+exact.monitoring.trust.workgroup: {en: "run {who} in a workgroup", ja: "{who}をワークグループ構成にする"}
+exact.monitoring.firewall.no: {en: "keep the firewall of {who} closed to VM monitoring", ja: "{who}のファイアウォールで仮想マシンの監視を遮断する"}
+exact.monitoring.recovery_options.no: {en: "leave the recovery actions of the service in {who} unchanged", ja: "{who}のサービスの回復操作を現状のままにする"}
+exact.second_copy.other_host.no: {en: "keep no replica of {who} on another host of its site", ja: "同じサイトの別ホストに{who}のレプリカを置かないことにする"}
+exact.fibre_channel_paths.equal: {en: "connect {who} to a Fibre Channel array without ALUA", ja: "{who}を ALUA を使用しない FC ストレージに接続する"}
+exact.fibre_channel_paths.alua: {en: "connect {who} to a Fibre Channel array with ALUA", ja: "{who}を ALUA の FC ストレージに接続する"}
+exact.nodes_on_one_host.if-needed: {en: "let two nodes of {who} share a host if necessary", ja: "やむを得ない場合は、{who}のノードの同一ホストでの稼働を許容する"}
+exact.nodes_on_one_host.never: {en: "always keep the nodes of {who} on different hosts", ja: "{who}のノードを常に別々のホストに配置する"}
+exact.shared_data_backup.from-host: {en: "back up the shared data of {who} from the hosts", ja: "{who}の共有データをホスト側からバックアップする"}
+exact.farm.addresses.static: {en: "give the VMs of {who} static IP addresses in one subnet", ja: "{who}の仮想マシンに同じサブネットの固定 IP アドレスを設定する"}
+exact.farm.addresses.dhcp: {en: "assign the IP addresses of {who} by DHCP", ja: "{who}の IP アドレスを DHCP で取得する"}
+exact.farm.addresses.several-subnets: {en: "spread the VMs of {who} over several subnets", ja: "{who}の仮想マシンを複数のサブネットに配置する"}
+exact.farm.clustered.no: {en: "take the VMs of {who} out of their failover cluster", ja: "{who}の仮想マシンをフェールオーバー クラスターのノードから除外する"}
+exact.farm.clustered.yes: {en: "join the VMs of {who} to a failover cluster", ja: "{who}の仮想マシンをフェールオーバー クラスターのノードにする"}
+exact.farm.mode: {en: "run NLB for {who} in the mode “{value}”", ja: "{who}の NLB を「{value}」で運用する"}
+exact.second_copy.data: {en: "keep the data of {who} on “{value}”", ja: "{who}のデータを「{value}」に配置する"}
+exact.second_copy.back_to.latest: {en: "keep only the latest recovery point of {who}", ja: "{who}の最新の回復ポイントだけを保持する"}
+exact.second_copy.back_to.up-to-15: {en: "keep recovery points of {who} for up to 15 hours", ja: "{who}の回復ポイントを最長 15 時間保持する"}
+exact.second_copy.back_to.up-to-24: {en: "keep recovery points of {who} for up to 24 hours", ja: "{who}の回復ポイントを最長 24 時間保持する"}
+exact.second_copy.back_to.longer: {en: "keep recovery points of {who} for more than 24 hours", ja: "{who}の回復ポイントを 24 時間より長く保持する"}
+exact.second_copy.third_place.yes: {en: "extend the replication of {who} to a third site", ja: "{who}のレプリケーションを第 3 のサイトに拡張する"}
+exact.second_copy.azure_disks: {en: "leave the disks of {who} beyond the limits of Azure Site Recovery", ja: "{who}のディスクを Azure Site Recovery の制限に合わせないことにする"}
+exact.second_copy.shared_disks.yes: {en: "replicate {who} with a product that supports shared disks", ja: "{who}の複製に、共有ディスクに対応した製品を使用する"}
+exact.second_copy.shared_disks.no: {en: "leave the shared disks of {who} out of replication", ja: "{who}の共有ディスクを複製の対象外にする"}
+exact.wishes.guest_layer.guest-cluster: {en: "build a guest cluster for {who}", ja: "{who}のゲスト クラスターを構成する"}
+exact.wishes.guest_layer.guest-nlb: {en: "balance the load of {who} with NLB", ja: "{who}を NLB で負荷分散する"}
+exact.wishes.guest_layer.load-balancer: {en: "put {who} behind a load balancer", ja: "{who}をロード バランサーの配下に配置する"}
+exact.wishes.guest_layer.application: {en: "use the application's own high availability for {who}", ja: "{who}でアプリケーション独自の高可用性機能を使用する"}
+exact.wishes.host_layer: {en: "have the host cluster protect {who} by “{value}”", ja: "{who}をホスト クラスターの「{value}」で保護する"}
+exact.wishes.host_layer.nothing: {en: "run {who} without a clustered role", ja: "{who}をクラスターの役割に登録しない構成にする"}
+exact.wishes.replica_interval.5-minutes: {en: "replicate {who} every 5 minutes", ja: "{who}の複製間隔を 5 分にする"}
+exact.wishes.replica_interval.15-minutes: {en: "replicate {who} every 15 minutes", ja: "{who}の複製間隔を 15 分にする"}
+exact.wishes.replica_authentication.kerberos: {en: "authenticate the replication of {who} with Kerberos, without encryption", ja: "{who}のレプリケーションを Kerberos 認証 (暗号化なし) にする"}
+exact.guest_witness.cloud: {en: "give {who} a cloud witness", ja: "{who}のクォーラム監視をクラウド監視にする"}
+exact.guest_witness.disk: {en: "give {who} a disk witness", ja: "{who}のクォーラム監視をディスク監視にする"}
+exact.guest_witness.machine: {en: "give {who} a witness share in a new VM", ja: "{who}のクォーラム監視用の共有を、追加の仮想マシンに用意する"}
+exact.shared_storage.fc-san.no: {en: "do without a Fibre Channel SAN at {who}", ja: "{who}で FC-SAN を使用しない構成にする"}
+exact.persistent_reservation.fc-san.no: {en: "use a Fibre Channel SAN without persistent reservations at {who}", ja: "{who}で永続予約に対応しない FC-SAN を使用する"}
+exact.shared_storage.iscsi.no: {en: "do without shared iSCSI storage at {who}", ja: "{who}で iSCSI の共有ストレージを使用しない構成にする"}
+exact.persistent_reservation.iscsi.no: {en: "use shared iSCSI storage without persistent reservations at {who}", ja: "{who}で永続予約に対応しない iSCSI の共有ストレージを使用する"}
+exact.shared_storage.shared-sas.no: {en: "do without shared SAS storage at {who}", ja: "{who}で共有 SAS ストレージを使用しない構成にする"}
+exact.persistent_reservation.shared-sas.no: {en: "use shared SAS storage without persistent reservations at {who}", ja: "{who}で永続予約に対応しない共有 SAS ストレージを使用する"}
+exact.shared_storage.smb3.no: {en: "do without an SMB 3 file server at {who}", ja: "{who}で SMB 3 ファイル サーバーを使用しない構成にする"}
+exact.shared_storage.s2d.no: {en: "do without Storage Spaces Direct at {who}", ja: "{who}で記憶域スペース ダイレクトを使用しない構成にする"}
+exact.shared_storage.virtual-san.no: {en: "do without a virtual SAN at {who}", ja: "{who}で仮想 SAN を使用しない構成にする"}
+exact.guest_storage.iscsi.no: {en: "run {who} without in-guest iSCSI", ja: "{who}でゲスト内 iSCSI を使用しない構成にする"}
+exact.guest_storage.virtual-fibre-channel.no: {en: "run {who} without virtual Fibre Channel", ja: "{who}で仮想ファイバー チャネルを使用しない構成にする"}
+exact.guest_storage.smb3.no: {en: "run {who} without an SMB 3 share", ja: "{who}で SMB 3 共有を使用しない構成にする"}
+exact.guest_storage.shared-vhdx.no: {en: "run {who} without a shared VHDX", ja: "{who}で共有 VHDX を使用しない構成にする"}
+exact.guest_storage.vhd-set.no: {en: "run {who} without a VHD Set", ja: "{who}で VHD セットを使用しない構成にする"}
+exact.guest_storage.s2d.no: {en: "run {who} without S2D inside the guests", ja: "{who}でゲスト内の S2D を使用しない構成にする"}
+exact.machine_backup.server-backup: {en: "back up the VMs of {who} with Windows Server Backup", ja: "{who}の仮想マシンを Windows Server バックアップで保護する"}
+exact.machine_backup.checkpoints: {en: "keep only checkpoints of the VMs of {who}", ja: "{who}の仮想マシンはチェックポイントだけを取得する"}
+exact.machine_backup.none: {en: "do without a backup of the VMs of {who}", ja: "{who}の仮想マシンをバックアップしないことにする"}
+exact.shared_data_backup.server-backup: {en: "back up the shared data of {who} with Windows Server Backup", ja: "{who}の共有データを Windows Server バックアップで保護する"}
+exact.shared_data_backup.checkpoints: {en: "keep only checkpoints of the shared data of {who}", ja: "{who}の共有データはチェックポイントだけを取得する"}
+exact.shared_data_backup.none: {en: "do without a backup of the shared data of {who}", ja: "{who}の共有データをバックアップしないことにする"}
+exact.networks.guest-service.plan.own-network: {en: "provide a dedicated guest service network at {who}", ja: "{who}に専用のゲスト サービス用ネットワークを用意する"}
+exact.networks.guest-service.plan.nothing: {en: "do without a dedicated guest service network at {who}", ja: "{who}に専用のゲスト サービス用ネットワークを設けない構成にする"}
+exact.networks.guest-service.redundancy: {en: "connect the guest service network at {who} by “{value}”", ja: "{who}のゲスト サービス用ネットワークを「{value}」で構成する"}
+exact.networks.guest-service.role: {en: "give the guest service network at {who} the cluster role “{value}”", ja: "{who}のゲスト サービス用ネットワークの役割を「{value}」にする"}
+exact.networks.management.plan.own-network: {en: "provide a dedicated management network at {who}", ja: "{who}に専用の管理用ネットワークを用意する"}
+exact.networks.management.plan.nothing: {en: "do without a dedicated management network at {who}", ja: "{who}に専用の管理用ネットワークを設けない構成にする"}
+exact.networks.management.redundancy: {en: "connect the management network at {who} by “{value}”", ja: "{who}の管理用ネットワークを「{value}」で構成する"}
+exact.networks.management.role: {en: "give the management network at {who} the cluster role “{value}”", ja: "{who}の管理用ネットワークの役割を「{value}」にする"}
+exact.networks.csv.plan.own-network: {en: "provide a dedicated CSV and cluster network at {who}", ja: "{who}に専用の CSV・クラスター用ネットワークを用意する"}
+exact.networks.csv.plan.nothing: {en: "do without a dedicated CSV and cluster network at {who}", ja: "{who}に専用の CSV・クラスター用ネットワークを設けない構成にする"}
+exact.networks.csv.redundancy: {en: "connect the CSV and cluster network at {who} by “{value}”", ja: "{who}の CSV・クラスター用ネットワークを「{value}」で構成する"}
+exact.networks.csv.role: {en: "give the CSV and cluster network at {who} the cluster role “{value}”", ja: "{who}の CSV・クラスター用ネットワークの役割を「{value}」にする"}
+exact.networks.live-migration.plan.own-network: {en: "provide a dedicated live migration network at {who}", ja: "{who}に専用のライブ マイグレーション用ネットワークを用意する"}
+exact.networks.live-migration.plan.nothing: {en: "do without a dedicated live migration network at {who}", ja: "{who}に専用のライブ マイグレーション用ネットワークを設けない構成にする"}
+exact.networks.live-migration.redundancy: {en: "connect the live migration network at {who} by “{value}”", ja: "{who}のライブ マイグレーション用ネットワークを「{value}」で構成する"}
+exact.networks.live-migration.role: {en: "give the live migration network at {who} the cluster role “{value}”", ja: "{who}のライブ マイグレーション用ネットワークの役割を「{value}」にする"}
+exact.networks.iscsi-host.plan.own-network: {en: "provide a dedicated host iSCSI network at {who}", ja: "{who}に専用のホスト用 iSCSI ネットワークを用意する"}
+exact.networks.iscsi-host.plan.nothing: {en: "do without a dedicated host iSCSI network at {who}", ja: "{who}に専用のホスト用 iSCSI ネットワークを設けない構成にする"}
+exact.networks.iscsi-host.redundancy: {en: "connect the host iSCSI network at {who} by “{value}”", ja: "{who}のホスト用 iSCSI ネットワークを「{value}」で構成する"}
+exact.networks.iscsi-host.role: {en: "give the host iSCSI network at {who} the cluster role “{value}”", ja: "{who}のホスト用 iSCSI ネットワークの役割を「{value}」にする"}
+exact.networks.iscsi-guest.plan.own-network: {en: "provide a dedicated guest iSCSI network at {who}", ja: "{who}に専用のゲスト用 iSCSI ネットワークを用意する"}
+exact.networks.iscsi-guest.plan.nothing: {en: "do without a dedicated guest iSCSI network at {who}", ja: "{who}に専用のゲスト用 iSCSI ネットワークを設けない構成にする"}
+exact.networks.iscsi-guest.redundancy: {en: "connect the guest iSCSI network at {who} by “{value}”", ja: "{who}のゲスト用 iSCSI ネットワークを「{value}」で構成する"}
+exact.networks.iscsi-guest.role: {en: "give the guest iSCSI network at {who} the cluster role “{value}”", ja: "{who}のゲスト用 iSCSI ネットワークの役割を「{value}」にする"}
+exact.wishes.placement.none: {en: "give up the specified VM placement at {who}", ja: "{who}の仮想マシンの配置の指定を取り下げる"}
+exact.wishes.disk_format.none: {en: "give up the specified virtual disk format at {who}", ja: "{who}の仮想ディスクの形式の指定を取り下げる"}
+exact.wishes.pool_resiliency.none: {en: "give up the specified S2D resiliency at {who}", ja: "{who}の S2D の回復性の指定を取り下げる"}
+exact.wishes.csv_file_system.none: {en: "give up the specified CSV file system at {who}", ja: "{who}の CSV のファイル システムの指定を取り下げる"}
+exact.wishes.network_pattern.none: {en: "give up the specified network design at {who}", ja: "{who}のネットワーク構成の指定を取り下げる"}
+exact.networks.csv.metric.none: {en: "give up the specified metric of the CSV network at {who}", ja: "{who}の CSV 用ネットワークのメトリックの指定を取り下げる"}
+exact.wishes.monitoring.none: {en: "give up the specified VM monitoring of {who}", ja: "{who}の監視方式の指定を取り下げる"}
+exact.wishes.guest_layer.none: {en: "give up the specified protection inside the guests of {who}", ja: "{who}のゲスト レベルの保護方式の指定を取り下げる"}
+exact.wishes.replica_interval.none: {en: "give up the specified replication frequency of {who}", ja: "{who}の複製間隔の指定を取り下げる"}
+exact.wishes.replica_authentication.none: {en: "give up the specified replication authentication of {who}", ja: "{who}の複製の認証方式の指定を取り下げる"}
+exact.networks.guest-service.plan.none: {en: "give up the specified plan for the guest service network at {who}", ja: "{who}のゲスト サービス用ネットワークの指定を取り下げる"}
+exact.networks.guest-service.redundancy.none: {en: "give up the specified redundancy of the guest service network at {who}", ja: "{who}のゲスト サービス用ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.guest-service.role.none: {en: "give up the specified cluster role of the guest service network at {who}", ja: "{who}のゲスト サービス用ネットワークの役割の指定を取り下げる"}
+exact.networks.management.plan.none: {en: "give up the specified plan for the management network at {who}", ja: "{who}の管理用ネットワークの指定を取り下げる"}
+exact.networks.management.redundancy.none: {en: "give up the specified redundancy of the management network at {who}", ja: "{who}の管理用ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.management.role.none: {en: "give up the specified cluster role of the management network at {who}", ja: "{who}の管理用ネットワークの役割の指定を取り下げる"}
+exact.networks.csv.plan.none: {en: "give up the specified plan for the CSV and cluster network at {who}", ja: "{who}の CSV・クラスター用ネットワークの指定を取り下げる"}
+exact.networks.csv.redundancy.none: {en: "give up the specified redundancy of the CSV and cluster network at {who}", ja: "{who}の CSV・クラスター用ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.csv.role.none: {en: "give up the specified cluster role of the CSV and cluster network at {who}", ja: "{who}の CSV・クラスター用ネットワークの役割の指定を取り下げる"}
+exact.networks.live-migration.plan.none: {en: "give up the specified plan for the live migration network at {who}", ja: "{who}のライブ マイグレーション用ネットワークの指定を取り下げる"}
+exact.networks.live-migration.redundancy.none: {en: "give up the specified redundancy of the live migration network at {who}", ja: "{who}のライブ マイグレーション用ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.live-migration.role.none: {en: "give up the specified cluster role of the live migration network at {who}", ja: "{who}のライブ マイグレーション用ネットワークの役割の指定を取り下げる"}
+exact.networks.iscsi-host.plan.none: {en: "give up the specified plan for the host iSCSI network at {who}", ja: "{who}のホスト用 iSCSI ネットワークの指定を取り下げる"}
+exact.networks.iscsi-host.redundancy.none: {en: "give up the specified redundancy of the host iSCSI network at {who}", ja: "{who}のホスト用 iSCSI ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.iscsi-host.role.none: {en: "give up the specified cluster role of the host iSCSI network at {who}", ja: "{who}のホスト用 iSCSI ネットワークの役割の指定を取り下げる"}
+exact.networks.iscsi-guest.plan.none: {en: "give up the specified plan for the guest iSCSI network at {who}", ja: "{who}のゲスト用 iSCSI ネットワークの指定を取り下げる"}
+exact.networks.iscsi-guest.redundancy.none: {en: "give up the specified redundancy of the guest iSCSI network at {who}", ja: "{who}のゲスト用 iSCSI ネットワークの冗長化方式の指定を取り下げる"}
+exact.networks.iscsi-guest.role.none: {en: "give up the specified cluster role of the guest iSCSI network at {who}", ja: "{who}のゲスト用 iSCSI ネットワークの役割の指定を取り下げる"}
+exact.tolerated.outage.no-limit: {en: "drop the RTO of {who} for a failure at the site", ja: "{who}のサイト内障害時の RTO の指定を取り下げる"}
+exact.tolerated.loss.no-limit: {en: "drop the RPO of {who} for a failure at the site", ja: "{who}のサイト内障害時の RPO の指定を取り下げる"}
+exact.disaster.outage.no-limit: {en: "drop the RTO of {who} for a disaster", ja: "{who}の被災時の RTO の指定を取り下げる"}
+exact.disaster.loss.no-limit: {en: "drop the RPO of {who} for a disaster", ja: "{who}の被災時の RPO の指定を取り下げる"}
+exact.restore.outage.no-limit: {en: "drop the RTO of {who} for data corruption", ja: "{who}のデータ破損時の RTO の指定を取り下げる"}
+exact.restore.loss.no-limit: {en: "drop the RPO of {who} for data corruption", ja: "{who}のデータ破損時の RPO の指定を取り下げる"}
+exact.instances.no-limit: {en: "allow {who} as many VMs as it needs", ja: "{who}の仮想マシンを必要な台数にする"}
+exact.adapters.no-limit: {en: "give each host at {who} the network ports that it needs", ja: "{who}の各ホストに必要な数の NIC ポートを搭載する"}
+exact.places.replicated_tb.no-limit: {en: "replicate all volumes at {who}", ja: "{who}のすべてのボリュームをレプリケートする"}

@@ -181,7 +181,7 @@ rpo.not-met: {en: "exceeds the RPO", ja: "RPO を超える"}
 rpo.at-risk: {en: "may exceed the RPO", ja: "RPO を超えるおそれ"}
 with-guests: {en: "{hosts} with {guests}", ja: "{hosts}と{guests}の併用"}
 further-copy: {en: a further copy at another site, ja: 別サイトにも複製}
-preferred: {en: "“{option}” was specified, although “{better}” has more advantages.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
+preferred: {en: "“{option}” was specified, although “{better}” suits better.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
 column.target: {en: "Kept at", ja: "複製先"}

@@ -80,7 +80,7 @@ def test_edit_leads_to_the_limit_and_the_reason_follows_it(open_page):
     limit = user.field("workload", "SQL-ERP", "tolerated.outage")
     expect(limit).to_be_focused()
     user.type(limit, "90 s")
-    expect(widget(user.page, "reasoning-head")).to_contain_text("the limit is 90 s")
+    expect(widget(user.page, "reasoning-head")).to_contain_text("the RTO is 90 s")
 
 
 def test_the_loss_of_the_site_the_site_and_the_order_open_from_their_rows(open_page):
@@ -121,7 +121,7 @@ def test_a_requirement_is_explained_and_cured(open_page, tmp_path):
     expect(widget(user.page, "requirement-detail")).to_contain_text("A host is down")
     user.press("cure-apply")
     confirm_offer(user.page)
-    expect(widget(user.page, "status-line")).to_contain_text("meets all stated requirements")
+    expect(widget(user.page, "status-line")).to_contain_text("meets all specified requirements")
 
 
 def test_findings_tasks_and_disagreeing_sources_stand_with_their_subject(open_page):
@@ -132,7 +132,7 @@ def test_findings_tasks_and_disagreeing_sources_stand_with_their_subject(open_pa
         phrase("finding.combined-clustering.name", "en")
     )
     expect(widget(page, "notes-tasks")).to_contain_text("Tasks before ordering")
-    assert "decided by the house rule" in unfold(page, "workload\nSQL\nconflicts").inner_text()
+    assert "decided by the design policy" in unfold(page, "workload\nSQL\nconflicts").inner_text()
 
 
 def test_another_number_of_hosts_is_taken_under_the_architecture(open_page, tmp_path):

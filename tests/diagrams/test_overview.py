@@ -87,7 +87,7 @@ workloads:
     )
     canvas = Picture(assessment, "en").draw_page_after_failure(failure)
     assert "storage" in [cross.name for cross in parts(canvas, "cross")]
-    assert words(canvas, "band").count("copy not available") == 2
+    assert words(canvas, "band").count("replica not available") == 2
 
 
 @pytest.mark.sweep

@@ -103,7 +103,7 @@ def test_a_system_with_only_a_backup_sends_no_replica():
 def test_only_exceptions_are_marked(limit, headline, marks):
     canvas = design(f"{APP}, tolerated: {{outage: {limit}}}").canvas()
     assert (words(canvas, "title"), names(canvas, "mark")) == ([headline], marks)
-    assert ("No requirement is missed" in words(canvas, "legend")) == (not marks)
+    assert ("No unmet requirement" in words(canvas, "legend")) == (not marks)
 
 
 @pytest.mark.parametrize(("count", "is_short"), [(30, True), (10, False)])
@@ -171,7 +171,7 @@ def test_azure_takes_over_what_is_copied_and_nothing_else():
 def test_two_buildings_mirror_an_owned_array_to_a_new_one():
     picture = pictured(DESIGNS["buildings"])
     assert words(picture.canvas(), "mirror") == ["Storage Replica", "synchronous"]
-    assert words(picture.canvas(), "tag")[:2] == ["Owned", "New"]
+    assert words(picture.canvas(), "tag")[:2] == ["Existing", "New"]
     assert names(after(picture, "place"), "cross") == ["host", "host", "storage"]
 
 
@@ -350,7 +350,7 @@ def test_the_clusters_of_a_site_share_one_line_one_speed_and_one_loss():
     check(picture.assessment)
     canvas = picture.canvas()
     assert picture.page_title(0).startswith("Far")
-    assert (len(parts(canvas, "cluster")), words(canvas, "line")) == (3, ["Line", "shared"])
+    assert (len(parts(canvas, "cluster")), words(canvas, "line")) == (3, ["WAN", "shared"])
     assert {
         card.speed for card in picture.topology.cards.values() if card.link_end_name == "Main"
     } == {"25 GbE"}

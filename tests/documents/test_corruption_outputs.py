@@ -38,7 +38,7 @@ def test_the_picture_crosses_the_replica_too(advice):
     after = picture.detail_topology_after_failure(failure)
     assert {str(band.line): band.total.state for band in after.bands.values()} == {
         "restore from backup": State.LOST,
-        "copy is damaged too": State.LOST,
+        "replica is damaged too": State.LOST,
     }
     assert not any(card.damage.stopped for card in after.cards.values())
 
@@ -46,7 +46,7 @@ def test_the_picture_crosses_the_replica_too(advice):
 def test_the_acceptance_test_has_the_time_and_the_limits(advice):
     """4,000 GB at 200 MB/s take just under 6 hours, and the start up to 1."""
     (rows,) = cells_of(acceptance_test_workbook(advice, "en")).values()
-    (trial,) = (row for row in rows if "Data is destroyed" in row)
+    (trial,) = (row for row in rows if "Data corruption" in row)
     assert "ERP: restore from backup, within 7 h" in trial[4]
     assert trial[5:7] == ["ERP: 8 h", "ERP: 2 d"]
 

@@ -221,7 +221,7 @@ def test_a_way_out_removes_its_refusal_and_brings_no_release_out_of_support(part
 
 SETTINGS_OF_THE_SOURCE_PAGE = {
     "en": (
-        *("reverses the replication", "swap roles", "quick migration", "MPIO", "VLAN"),
+        *("reverse replication", "swap roles", "quick migration", "MPIO", "VLAN"),
         *("3: cluster and clients", "1: cluster only", "0: no cluster traffic", "CSV", "LUN"),
         *("VM placement", "memory files", "Monitor it", "VHDX", "Heartbeat", "domain trust"),
         *("firewall", "recovery options"),
@@ -257,7 +257,7 @@ def test_a_deployment_that_the_product_lacks_does_not_pass():
         "vhd-on-2022", "workloads", product="ad-domain-controller", deployment="clustered"
     )
     assert not assessment_of(advice).status.is_met
-    assert "what is stated under “Deployment" in design_verdict_with_sources(
+    assert "what is specified under “Deployment" in design_verdict_with_sources(
         assessment_of(advice), "en"
     )
 

@@ -97,7 +97,7 @@ def test_the_knowledge_base_is_traceable_in_an_appendix():
         ((120, 360), "2 to 6 min"),
         ((900, 3600), "15 min to 1 h"),
         ((0, 300), "up to 5 min"),
-        ((0, float("inf")), "no known limit"),
+        ((0, float("inf")), "no known maximum"),
     ],
 )
 def test_a_range_names_only_the_ends_that_say_something(span, text):

@@ -71,7 +71,7 @@ def test_more_partners_than_hosts_are_not_said_to_be_on_different_hosts():
 @pytest.mark.parametrize(("stated", "whom"), [({}, ["All"]), ({"stateful": "no"}, [])])
 def test_keeping_no_data_is_an_assumption_unless_it_is_stated(stated, whom):
     text = report(advised(vm("portal"), product="web-server", **stated), "en")
-    assert assumed(text, "keep no data") == whom
+    assert assumed(text, "are stateless") == whom
 
 
 def test_correcting_one_size_leaves_the_others_typical():
@@ -99,7 +99,7 @@ def test_raw_disks_and_missing_sizes_are_told_of_the_vms_that_have_them():
     assert risk["Applies to"] == "archive"
     assert f"{risk['Risk']}: archive" in chapter(text, "Main risks")
     assert "directly attached disks (applies to archive)." in text
-    assert "No disk size is stated for bravo." in text
+    assert "No disk size is specified for bravo." in text
 
 
 @pytest.mark.sweep

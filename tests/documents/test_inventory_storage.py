@@ -175,6 +175,6 @@ def test_a_missing_figure_is_asked_of_the_vms_that_lack_it(sizes, names):
     lines = report(assess(design(*(f"{name},{sizes}" for name in names)))).splitlines()
     asked = [line.split("|")[2] for line in lines if "Find out and state" in line]
     assert [question.partition(":")[0].strip() for question in asked] == [" and ".join(names)]
-    reasons = [line.partition("Not stated:")[2] for line in lines if "Not stated:" in line]
+    reasons = [line.partition("Not specified:")[2] for line in lines if "Not specified:" in line]
     assert reasons
     assert all(f"for {' and '.join(names)}." in reason for reason in reasons), reasons

@@ -52,17 +52,17 @@ def parts():
 
 @pytest.mark.sweep
 def test_lines_are_counted_and_their_speeds_are_not_added_up():
-    (line,) = (row for row in order(text()) if row["Item"] == "Line for replication")
+    (line,) = (row for row in order(text()) if row["Item"] == "WAN link for replication")
     assert (line["Quantity"], line["Where"]) == ("2", "1 each at Cardiff and Exeter")
     needed = rows(text(), "Resource")[-1]["Needed"]
     assert line["Specification"] == f"12 Mbps (the need is assumed to be {needed}), to Swindon"
-    assert "2 lines for replication" in chapter(text(), "1. Summary")
+    assert "2 WAN links for replication" in chapter(text(), "1. Summary")
 
 
 def test_an_existing_line_is_named_once_and_as_carrying_no_copies():
     notes = chapter(text(), "Order list")
     assert notes.count("line to Bristol") == 1
-    assert "do not pass over the existing line to Bristol" in notes
+    assert "does not use the existing WAN link to Bristol" in notes
 
 
 def test_the_space_to_order_is_that_of_the_order_list():
@@ -94,7 +94,7 @@ def test_a_licence_says_what_it_covers():
 def test_a_site_that_takes_growing_copies_is_not_said_to_have_no_growth():
     *_, swindon = order_tables_by_site(assessment_of(branches()), "en")
     steps = {step.key: step.text for _, own in swindon.explanations for step in own}
-    assert "VMs whose growth is not stated" in steps["reserve"]
+    assert "VMs whose growth is not specified" in steps["reserve"]
 
 
 def test_machines_are_listed_site_by_site():
@@ -105,10 +105,10 @@ def test_machines_are_listed_site_by_site():
 @pytest.mark.sweep
 def test_what_chapter_three_judges_is_not_judged_again():
     for part in (parts()["options"], engineer_notes(branches(), "en")):
-        others = rows(part, "Setting", "Option", "Verdict")
+        others = rows(part, "Setting", "Option", "Result")
         assert others
         assert not {"Standalone hosts", "Hyper-V Replica"} & {row["Option"] for row in others}
-    verdicts = {row["Verdict"] for row in rows(parts()["options"], "Option")}
+    verdicts = {row["Result"] for row in rows(parts()["options"], "Option")}
     assert verdicts <= {"Possible", "Discouraged"}
 
 

@@ -66,15 +66,15 @@ def test_running_alone_names_its_premise_and_the_controller_that_it_takes(is_req
     text = proposed(BRANCH % ("yes" if is_required else "no"))
     assert (phrase("limits.self-contained", "en") in text) == is_required
     assert ("adds a domain controller" in chapter(text, "1. Summary")) == is_required
-    assert ("sign in while a line or cluster is down, the design adds" in text) == is_required
+    assert ("sign in while a WAN link or cluster is down, the design adds" in text) == is_required
 
 
 def test_one_choice_of_storage_is_one_stated_answer():
     storage = "shared_storage: {fc-san: yes, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
     machine = f"  - {{name: A, site: S, product: other, {SIZE}}}"
     advice = advised(SITE % f"host_release: 2025, host_count: 2, {storage}" + machine)
-    stated = rows("\n\n".join(appendices(advice, "en").values()), "Stated")
-    assert [row["Stated"] for row in stated if row["Stated"] in ("Yes", "No")] == ["Yes"]
+    stated = rows("\n\n".join(appendices(advice, "en").values()), "Specified")
+    assert [row["Specified"] for row in stated if row["Specified"] in ("Yes", "No")] == ["Yes"]
 
 
 @pytest.mark.parametrize(("volume_gb", "is_remarked"), [(1400, True), (4000, False)])
@@ -122,7 +122,7 @@ workloads:
         for name in ("Large", "Small")
     )
     assert quiet < busy
-    methods = {row["Method"]: row["Outage"] for row in rows(report(advice, "en"), "Method")}
+    methods = {row["Method"]: row["Downtime"] for row in rows(report(advice, "en"), "Method")}
     assert methods["Host cluster"] == duration_range_text(busy, "en")
 
 
@@ -130,8 +130,8 @@ def test_a_number_that_two_sites_share_is_not_read_as_their_sum():
     advice = recommended(
         parse(BRANCH.replace("2025}", "2025, host_count: 2}") % "no").design, AS_OF
     )
-    stated = rows(appendices(advice, "en")["answers"], "Stated")
-    assert {row["Applies to"] for row in stated if row["Stated"] == "2"} == {
+    stated = rows(appendices(advice, "en")["answers"], "Specified")
+    assert {row["Applies to"] for row in stated if row["Specified"] == "2"} == {
         "Office and Depot (each)"
     }
 

@@ -264,9 +264,9 @@ def test_copies_at_two_sites_get_a_row_each_and_keep_the_growth_of_their_own():
         f"name: Scan, site: Depot, {copied}, second_copy: {{site: HQ}}",
     )
     text = report(advice, "en")
-    targets = {row["VMs"]: row["Kept at"] for row in rows(text, "Second copy")}
+    targets = {row["VMs"]: row["Kept at"] for row in rows(text, "Replication")}
     assert targets == {"ERP": "Depot", "Scan": "HQ"}
-    assert "20 % growth for the VMs of HQ. Copies grow with their originals." in text
+    assert "20 % growth for the VMs of HQ. Replicas grow with their source." in text
 
 
 def test_two_controllers_replicate_to_each_other_and_need_no_replica():

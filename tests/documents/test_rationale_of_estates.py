@@ -122,7 +122,7 @@ def test_two_locations_promise_to_survive_one_and_need_their_witness():
     parts = appendices(two_locations(), "en")
     assert "Survive the loss of one location" in parts["answers"]
     notes = engineer_notes(two_locations(), "en")
-    others = {row["Option"].lower(): row["Verdict"] for row in rows(notes, "Option")}
+    others = {row["Option"].lower(): row["Result"] for row in rows(notes, "Option")}
     assert others["no witness"].lower() == "discouraged"
     assert "A server runs in each location" in report(two_locations(), "en")
 
@@ -144,7 +144,7 @@ workloads:
     text = report(advice, "en")
     assert any("Off-site backup" in row["Subject"] for row in decisions(text))
     assert "Replica Broker" in chapter(text, "Loss of the site")
-    assert "No copy of the VMs is kept" in chapter(text, "Loss of the site")
+    assert "No replica of the VMs is kept" in chapter(text, "Loss of the site")
 
 
 def test_a_single_storage_system_is_ordered_with_redundant_controllers():
@@ -188,7 +188,7 @@ def test_a_stated_line_without_copies_is_shown_and_told_from_the_one_to_order():
     text = report(depot_that_recovers_elsewhere(), "en")
     assert "Copies to Swindon take a new line" in chapter(text, "Order list")
     answers = appendices(depot_that_recovers_elsewhere(), "en")["answers"]
-    assert "53" in [row["Stated"] for row in rows(answers, "Item", "Stated")]
+    assert "53" in [row["Specified"] for row in rows(answers, "Item", "Specified")]
 
 
 def test_a_disaster_at_both_buildings_spares_no_machine_and_one_building_stops_none():
@@ -298,7 +298,7 @@ def test_designs_are_named_by_the_site_at_which_they_differ():
     advice = head_office(["HQ, Bunker", "HQ, Depot"], outage="15 min")
     text = chapter(report(advice, "en"), "Designs compared")
     assert "differ only at HQ" in text
-    assert not any("Depot" in row["Design"] for row in rows(text, "Design", "Verdict"))
+    assert not any("Depot" in row["Design"] for row in rows(text, "Design", "Result"))
 
 
 def one_site(workload, site=""):

@@ -86,11 +86,11 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     text = report(example("fci-on-vhd-set-2019"), "en")
     assert re.findall(r"^## (.*)$", text, re.MULTILINE) == [
         *("1. Summary", "2. Scope and effect of failures", "3. Why this design", "4. Settings"),
-        *("5. Sizing and order list", "6. Risks, assumptions and limits"),
+        *("5. Sizing and order list", "6. Risks and assumptions"),
         *("Approval", "Appendix: the VMs", "Sources"),
     ]
     opening = chapter(text, "1. Summary").partition("**Scope")[0]
-    for fact in ("3 hosts", "Windows Server 2019", "meets all stated requirements"):
+    for fact in ("3 hosts", "Windows Server 2019", "meets all specified requirements"):
         assert fact in opening
     assert any("two layers of clusters" in row["We recommend"] for row in decisions(text))
 
@@ -278,8 +278,8 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
             if escape(value) not in text or escape(one.question.label[language]) not in text:
                 wrong.append((seed, one.question.id))
         if language == "en":
-            stated = rows(appendices(advice, language)["answers"], "Item", "Stated")
-            cells = {(row["Item"], row["Stated"]) for row in stated}
+            stated = rows(appendices(advice, language)["answers"], "Item", "Specified")
+            cells = {(row["Item"], row["Specified"]) for row in stated}
             for label, value in (one.split("\t") for one in given_answers(advice)):
                 if (label, value) not in cells:
                     wrong.append((seed, label))

@@ -102,7 +102,7 @@ def test_a_shortage_is_told_once_with_what_would_do() -> None:
     advice = advised(LOADED % (64, 100))
     assert assessment_of(advice).exit_status == 1
     text = report(advice, "en")
-    assert "What cannot be built as stated" not in text
+    assert "What cannot be built as specified" not in text
     assert "Not enough memory for a failed host" in text
     assert "Not enough memory for the replicas" in text
     # 8 machines of 8 GB on each host of 64 GB: 5 hosts take the 37

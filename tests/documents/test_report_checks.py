@@ -46,7 +46,7 @@ def assumed(text: str) -> str:
 
 
 def test_the_body_names_what_was_assumed_and_not_what_was_given() -> None:
-    limit, site = "no limit on the outage", "need not survive the loss of the site"
+    limit, site = "no RTO for a", "need not survive the loss of the site"
     open_ended = assumed(told(PRINT % ("P", "")))
     assert (limit in open_ended, site in open_ended) == (True, True)
     stated = assumed(told(PRINT % ("P", ", tolerated: {outage: 1 h}, survive: {site: no}")))
@@ -102,7 +102,7 @@ def test_what_if_names_the_smallest_sets_and_what_they_take(
     assert command_line.main([*asked, "--lang", "en"]) == 0
     assert capsys.readouterr().out.splitlines() == [
         "# Storage of the guest cluster (SQL): in-guest iSCSI",
-        "  Verdict at present: not applicable.",
+        "  Result at present: not applicable.",
         "  One way (combinations of up to 2 answers searched).",
         "  - Guest cluster: in-guest iSCSI (SQL): “Yes” instead of “No” (assumed) "
         "(requires other settings)",

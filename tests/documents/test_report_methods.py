@@ -66,7 +66,7 @@ def test_all_outputs_name_the_same_method(seed):
 def test_the_designs_compared_have_their_quantities_and_one_is_chosen():
     sized = "  - {name: A, site: S, product: exchange, memory: 32, processors: 4, disk_gb: 200}"
     advice = recommended(advised(SITE % "host_release: 2025" + sized).design, AS_OF)
-    table, variants = rows(report(advice, "en"), "Design", "Verdict"), variants_of(advice)
+    table, variants = rows(report(advice, "en"), "Design", "Result"), variants_of(advice)
     names = [
         f"{number}: {descriptive_variant_name(variant, 'en')}"
         for number, variant in enumerate(variants, 1)
@@ -75,10 +75,10 @@ def test_the_designs_compared_have_their_quantities_and_one_is_chosen():
     for row, variant in zip(table, variants, strict=True):
         (cluster,) = assessment_of(variant.advice).blueprint.clusters.values()
         assert int(row["Hosts"]) == cluster.hosts
-        assert row["Verdict"].startswith("Chosen") == (variant is variants[0])
+        assert row["Result"].startswith("Chosen") == (variant is variants[0])
         # Exchange may not be replicated, so nothing brings it back on standalone hosts
-        assert row["Verdict"].startswith("Not enough") == (not cluster.clustered)
-    assert all("It costs" in row["Verdict"] for row in table[1:])
+        assert row["Result"].startswith("Not enough") == (not cluster.clustered)
+    assert all("It costs" in row["Result"] for row in table[1:])
 
 
 @pytest.mark.parametrize(
@@ -86,12 +86,12 @@ def test_the_designs_compared_have_their_quantities_and_one_is_chosen():
 )
 def test_no_design_is_called_chosen_that_the_document_does_not_describe(site):
     advice = advised(SITE % f"host_release: 2025, {site}" + SQL % ", memory: 8, processors: 2")
-    assert rows(report(advice, "en"), "Design", "Verdict") == []
+    assert rows(report(advice, "en"), "Design", "Result") == []
 
 
 def test_designs_that_would_read_alike_are_not_listed_twice():
     advice = recommended(parse("schema: 1\n" + branches(4)).design, AS_OF)
-    table = rows(report(advice, "en"), "Design", "Verdict")
+    table = rows(report(advice, "en"), "Design", "Result")
     assert len(variants_of(advice)) == 1  # every pattern ends in the same standalone hosts
     assert table == []
 
@@ -109,7 +109,7 @@ def test_each_system_has_one_row_with_its_protection_and_its_copy():
     }
     for name, (local, copy, site) in expected.items():
         (row,) = (row for row in table if name in row["VMs"])
-        assert (local in row[LOCAL], copy in row["Second copy"]) == (True, True), name
+        assert (local in row[LOCAL], copy in row["Replication"]) == (True, True), name
         assert row["Kept at"] == site
     assert len(table) == len(expected) - 1
 
@@ -241,7 +241,7 @@ def test_a_cluster_in_two_locations_holds_also_the_machines_that_need_not_surviv
     ]
     text = report(recommended(replace(design, workloads=tuple(relaxed)), AS_OF), "en")
     (row,) = (row for row in protection(text) if "Files" in row["VMs"])
-    assert row["Second copy"].endswith("(campus cluster)")
+    assert row["Replication"].endswith("(campus cluster)")
 
 
 @pytest.mark.parametrize(("edition", "expected"), [("standard", True), ("enterprise", False)])
@@ -264,7 +264,7 @@ def test_a_wish_that_is_not_followed_is_named_with_its_reason():
 
 def test_servers_in_both_locations_are_named_beside_the_mirror():
     text = report(recommended(designed("sized-campus-2025"), AS_OF), "en")
-    copies = {row["VMs"]: row["Second copy"] for row in protection(text)}
+    copies = {row["VMs"]: row["Replication"] for row in protection(text)}
     (database,) = (copy for whom, copy in copies.items() if "Records DB" in whom)
     (files,) = (copy for whom, copy in copies.items() if "Files" in whom)
     assert database.startswith("A server in each location")

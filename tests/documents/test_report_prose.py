@@ -45,7 +45,7 @@ SHARED_STEPS = {
     ("repeated sentence", sentence): (
         "An off-site backup brings back what it holds, for workloads that can wait."
     )
-    for sentence in ("The outage is then 15 min to 1 h.", "停止時間は 15 分～1 時間になる。")
+    for sentence in ("The downtime is then 15 min to 1 h.", "停止時間は 15 分～1 時間になる。")
 }
 """Two systems reach the same outage by different cures, and each cure has to say so."""
 
@@ -116,7 +116,7 @@ def test_a_refused_wish_gets_every_objection():
         " farm: {addresses: several-subnets, clustered: yes, mode: mixed},"
         " wishes: {guest_layer: guest-nlb}}"
     )
-    text = chapter(report(advice, "en"), "What cannot be built as stated")
+    text = chapter(report(advice, "en"), "What cannot be built as specified")
     for objection in ("subnet", "failover cluster", "multicast"):
         assert objection in text
 
@@ -164,7 +164,7 @@ def test_equal_results_share_a_row_with_the_strictest_limit_and_a_miss_keeps_its
         "The other 25 VMs": "6 min (10 min)",
     }
     own = {
-        row["Limits of"]: row["If a host fails"] for row in rows(report(advice, "en"), "Limits of")
+        row["Targets of"]: row["If a host fails"] for row in rows(report(advice, "en"), "Targets of")
     }
     assert all(own[f"W{number}"].startswith(f"{number} min /") for number in range(10, 35))
 

@@ -119,7 +119,7 @@ def test_added_machines_are_named_by_their_system_with_demand_and_order():
     (server,) = (row for row in areas["To buy"] if row[0] == "Server")
     assert "GB of memory" in server[1] != server[2]
     assert "Conditions" not in areas
-    assert "the verdicts" in lead.partition("Unchanged")[2]
+    assert "the results" in lead.partition("Unchanged")[2]
     version, _, summary, state = cells(changes.revision_history_table(context))[-1]
     assert (version, state) == ("1.1", "Not yet approved")
     assert "6 VMs of Desktops" in summary
@@ -151,7 +151,7 @@ def test_a_changed_condition_is_named_and_leaves_only_the_sizes_unchanged():
 def test_a_changed_answer_shows_its_verdicts_and_order_lines():
     _, areas = section(context_of(revised(design(hosts=1))))
     assert ["Number of hosts", "3", "1"] in areas["Conditions"]
-    assert areas["Verdicts"][0] == ["Overall result", "met", "not met"]
+    assert areas["Results"][0] == ["Overall result", "met", "not met"]
     assert ["Server", "3", "1"] in areas["To buy"]
     assert "Scope" not in areas
     assert "Group 1" not in str(areas)
@@ -179,7 +179,7 @@ def test_a_size_that_is_withdrawn_is_not_called_zero():
     answers = {key: value for key, value in ledger.answers.items() if key != "disk_gb"}
     later = replace(design(), workloads=(replace(ledger, answers=answers), group))
     _, areas = section(context_of(revised(later)))
-    assert areas["Scope"] == [["Size of Ledger", "100 GB of disk", "not stated"]]
+    assert areas["Scope"] == [["Size of Ledger", "100 GB of disk", "not specified"]]
 
 
 def test_machines_that_are_only_grouped_otherwise_are_no_change():
@@ -198,7 +198,7 @@ def test_the_calendar_is_named_as_the_cause():
     context = context_of(first(), date="2032-01-01")
     lead, areas = section(context)
     assert "Version 1.0, reassessed" in strip_markdown_formatting(changes.byline(context))
-    assert set(areas) == {"Verdicts", "Risks"}
+    assert set(areas) == {"Results", "Risks"}
     assert all("a date has passed" in row[2] for rows in areas.values() for row in rows)
     assert "the order list" in lead.partition("Unchanged")[2]
 
@@ -213,7 +213,7 @@ def test_newer_knowledge_is_compared_with_what_was_signed():
     )
     context = context_of(replace(first(), signed=(version,)))
     assert section(context)[1] == {
-        "Verdicts": [["Overall result", "at risk", "met (newer guidance)"]],
+        "Results": [["Overall result", "at risk", "met (newer guidance)"]],
         "To buy": [["Server", "2", "3 (newer guidance)"]],
     }
     assert len(changes_since_signing(context.advice, TODAY).reordered) == 1
@@ -230,7 +230,7 @@ def test_the_oldest_signatures_claim_nothing_that_they_did_not_record():
     path = Path(__file__).parents[1] / "knowledge" / "released" / "signed.yaml"
     lead, areas = section(context_of(parse(path.read_bytes()).design))
     assert "did not record" in lead
-    assert "the verdicts" not in lead
+    assert "the results" not in lead
     assert [row[1:] for row in areas["Conditions"]] == [["8", "16"]]
 
 

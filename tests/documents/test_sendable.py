@@ -79,8 +79,8 @@ def risk_row(text, words):
 
 def test_the_only_array_is_on_page_one_and_a_risk():
     text = report(office(), "en")
-    assert "One storage system can stop its VMs: Office" in chapter(text, "Main risks")
-    advice = risk_row(text, "One storage system")
+    assert "The storage system is a single point of failure: Office" in chapter(text, "Main risks")
+    advice = risk_row(text, "The storage system is a single")
     assert "stop A until the repair" in advice
     assert "redundant controllers" in advice
     assert "storage system" in rows(text, "Risk")[0]["Risk"]
@@ -90,7 +90,7 @@ def test_the_outage_of_a_restore_after_the_array_fails_is_told():
     backup = "offsite: {backup: yes, backup_hours: 24, lead_hours: 48, restore_mb_s: 200}"
     advice = office(f"{ARRAY}, {backup}", f"name: A, {APP}, disaster: {{outage: 5 d}}")
     text = report(advice, "en")
-    hours = re.search(r"up to (\d+) h \(restore", risk_row(text, "One storage system"))
+    hours = re.search(r"up to (\d+) h \(restore", risk_row(text, "The storage system is a single"))
     assert hours
     assert 48 < int(hours[1]) < 54  # the lead time, ten minutes of copying, and the start
     assert "backup server" in chapter(text, "Not checked")
@@ -161,7 +161,7 @@ def test_a_long_first_copy_is_told_and_a_short_one_is_not():
     # 3.2 TiB at 100 Mbps are a little more than three days.
     assert "4 d at 100 Mbps" in chapter(report(advised(LAW_OFFICE), "en"), "Capacity")
     fast = advised(LAW_OFFICE.replace("replica_mbps: 100", "replica_mbps: 1000"))
-    assert "first copy" not in chapter(report(fast, "en"), "Capacity")
+    assert "Initial replication" not in chapter(report(fast, "en"), "Capacity")
 
 
 def test_a_move_onto_an_existing_array_tells_of_the_old_vms_and_the_longest_outage():
@@ -175,18 +175,18 @@ def test_a_move_onto_an_existing_array_tells_of_the_old_vms_and_the_longest_outa
 @pytest.mark.parametrize(
     ("answers", "said", "is_stated"),
     [
-        ("", "no limit on outage or data loss", False),
-        (", tier: Usual", "limits that we have assumed", False),
-        (", tolerated: {outage: 1 h}", "meets all stated requirements.", True),
-        (", tier: Usual, tolerated: {loss: 1 h}", "and the limits that we have assumed", True),
+        ("", "no RTO or RPO", False),
+        (", tier: Usual", "assumed recovery targets", False),
+        (", tolerated: {outage: 1 h}", "meets all specified requirements.", True),
+        (", tier: Usual, tolerated: {loss: 1 h}", "and the assumed recovery targets", True),
     ],
 )
 def test_the_headline_says_whose_limits_are_met(answers, said, is_stated):
     tiers = "tiers: [{name: Usual, assumed: {tolerated: {outage: 4 h}}}]"
     briefing = briefing_of(office(ARRAY, f"name: A, {APP}{answers}", tiers=tiers))
     assert said in design_status_text(briefing, "en")
-    assert ("stated requirements" in design_status_text(briefing, "en")) is is_stated
-    assert ("提示された" in design_status_text(briefing, "ja")) is is_stated
+    assert ("specified requirements" in design_status_text(briefing, "en")) is is_stated
+    assert ("指定された" in design_status_text(briefing, "ja")) is is_stated
 
 
 def test_a_shortened_resiliency_period_is_a_setting_and_a_risk():

@@ -289,7 +289,7 @@ def test_a_numbered_list_keeps_its_numbers():
 
 @pytest.mark.parametrize("sentence", ["The copy lags behind. " * 8, "複製には遅れがある。" * 9])
 def test_the_column_of_long_text_gets_the_most_room(sentence):
-    rows = [["Item", "Option", "Applies to", "Verdict", "Why not"]]
+    rows = [["Item", "Option", "Applies to", "Result", "Why not"]]
     rows += [["Host configuration", "standalone", "Main", "insufficient", sentence]] * 5
     *labels, reason = layout.column_width_shares(rows, 9, 482)
     assert reason > 2 * max(labels)

@@ -68,7 +68,7 @@ def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
         + "  - {name: BIG, site: S, product: other, instances: 3, memory: 32}\n"
     )
     cells = [row["Expected"] for row in misses(report(advice, "en"))]
-    own = [cell for cell in cells if "is not stated" in cell or "Not enough memory" in cell]
+    own = [cell for cell in cells if "is not specified" in cell or "Not enough memory" in cell]
     assert len(own) >= 2
     assert [cell for cell in own if "[" in cell] == []
     assert any("Support for the guest OS has ended [" in cell for cell in cells)

@@ -108,7 +108,7 @@ _LIMITS = [value for value in values_of("workload", "tolerated.loss") if value !
         (
             LOSS,
             _LIMITS,
-            "any limit",
+            "any target",
             "何らかの制限",
         ),
         (LOSS, [0, 1, 2, 29, 30], "at most 30 s", "30 秒以下"),

@@ -172,7 +172,7 @@ def test_the_report_says_who_took_it_and_what_speaks_against_it() -> None:
     told = report(advise(taken(FCI, "PRINT", "guest_layer", "guest-cluster"), AS_OF), "en")
     summary, rest = chapter(told, "1. Summary"), chapter(told, "Why this design")
     assert "approved as an exception: PRINT" in summary
-    assert "It is there (approved by K. Abe" in chapter(told, "What cannot be built as stated")
+    assert "It is there (approved by K. Abe" in chapter(told, "What cannot be built as specified")
     assert "Approved exception: It is there" in rest
     assert "the print spooler can no longer be a clustered resource" in rest
 

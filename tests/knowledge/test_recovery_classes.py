@@ -81,7 +81,7 @@ def test_the_report_sets_what_is_reached_beside_what_was_asked() -> None:
     assert design is not None
     text = report(advise(design, "2026-11-22"), "en")
     (copy,) = (row for row in protection(text) if row["VMs"] == "A")
-    assert "every 30 s" in copy["Second copy"]
+    assert "every 30 s" in copy["Replication"]
     lost = happens(text, "its site is lost")["A"]
     assert "(4 h)" in lost.outage
     assert lost.loss == "1 min (5 min)"

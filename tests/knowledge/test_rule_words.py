@@ -77,7 +77,7 @@ def rule_sentence(rule: Rule, language: str) -> str:
         (
             "tolerated_outage",
             Below(300),
-            "the tolerated outage (RTO) within the site is less than 5 min",
+            "the RTO within the site is less than 5 min",
             "サイト内の目標復旧時間 (RTO) が 5 分未満である",
         ),
         (

@@ -93,7 +93,7 @@ def fact(field: str, value: str | int, question: str, origin: str = "given") -> 
         ),
         (
             fact("tolerated_outage", 60, "tolerated.outage", "assumed"),
-            "the tolerated outage (RTO) within the site is 1 min (assumed)",
+            "the RTO within the site is 1 min (assumed)",
             "サイト内の目標復旧時間 (RTO) が 1 分である (仮定)",
         ),
         (

@@ -67,8 +67,8 @@ def test_untouched_presets_keep_the_cluster_and_are_listed_as_assumed():
     assumed = {(point.name, point.question): point.value for point in advice.assumptions}
     assert assumed["File server", RTO] == 4 * 3600
     text = report(advice, "en").replace("\xa0", " ")
-    assert "The outage allowed when a host fails (RTO) is 4 h" in text
-    assert "The data loss allowed when a host fails (RPO) is 15 min" in text
+    assert "The RTO for a host failure is 4 h" in text
+    assert "The RPO for a host failure is 15 min" in text
 
 
 @pytest.mark.sweep

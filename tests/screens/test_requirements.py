@@ -134,7 +134,7 @@ def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standi
 @pytest.mark.sweep
 def test_the_overview_names_three_risks():
     text = markdown(opened("en", stated("7"), "overview"))
-    assert "**Risks (5)**: One storage system can stop its VMs" in text
+    assert "**Risks (5)**: The storage system is a single point of failure" in text
     assert "Oracle may require licences" in text
     assert "not encrypted" not in text
 

@@ -96,7 +96,7 @@ def test_a_campus_is_not_said_to_survive_the_loss_of_its_site(design, title, lan
 
 def test_the_reason_for_a_second_database_server_is_its_requirement():
     text = plain(markdown(result(CAMPUS, row="protection")))
-    assert "**Back within 5 min, no data lost**" in text
+    assert "**RTO 5 min, no data loss**" in text
     assert "2 to 6 min" in text, "what a restart would take"
     assert "](https://learn.microsoft.com" in text
 
@@ -109,7 +109,7 @@ def test_the_reason_for_a_second_database_server_is_its_requirement():
         ("load", "why", "### Load of A"),
         ("protection", "why", "## If a host fails, APP"),
         ("host", "why", "## If a host fails, APP"),
-        ("site", "why", "**Back within 4 h, at most 1 h of data lost**"),
+        ("site", "why", "**RTO 4 h, RPO 1 h**"),
         ("order", "order", "**B**\n\n|"),
     ],
 )

@@ -119,7 +119,7 @@ def test_each_reason_opens_to_its_guidance_how_sure_it_is_and_its_source() -> No
 def test_a_conflict_shows_both_sides() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), details=True)
     shown = plain(markdown(at))
-    assert "decided by the house rule" in shown
+    assert "decided by the design policy" in shown
     for side in ("combined-clustering-discouraged", "combined-clustering-recommended"):
         assert plain(guidance()[side].text["en"]) in shown
 

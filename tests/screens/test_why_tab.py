@@ -36,8 +36,8 @@ def test_the_most_urgent_system_comes_first_with_the_rule_against_a_restart():
     text = shown(opened("en", example(REFERENCE), answers=False))
     parts = [
         "## If a host fails, SQL-ERP relies on: Availability group",
-        "the outage is 2 to 6 min, and the limit is 1 min.** You stated this choice.",
-        "**Back within 1 min, no data lost**",
+        "the downtime is 2 to 6 min, and the RTO is 1 min.** You specified this choice.",
+        "**RTO 1 min, no data loss**",
         ":green-badge[chosen]",
         ":red-badge[not enough]",
         "### The rules that decided",

@@ -27,7 +27,7 @@ def comparisons(text: str) -> list[dict[str, dict[str, str]]]:
     return [
         {method: dict(zip(columns, cells, strict=True)) for method, *cells in body}
         for head, *body in tables(text)
-        if head[:3] == ["Method", "Outage", "Data lost"]
+        if head[:3] == ["Method", "Downtime", "Data loss"]
     ]
 
 

@@ -39,7 +39,7 @@ def test_what_the_collector_saw_decides():
     text = report(result, "en")
     assert "Make it a clustered role" in text
     assert (
-        "This witness is recommended; the design does not state which one is in operation." in text
+        "This witness is recommended; the existing one is not specified." in text
     )
 
 

@@ -114,7 +114,7 @@ def test_licences_follow_the_newest_guest():
         (GROUP | COPIED, "yes", ("enterprise", 8), "USD 60,492"),
         (GROUP | COPIED | {"readable_secondaries": 1}, "yes", ("enterprise", 16), "USD 120,984"),
         (GROUP, "no", ("enterprise", 32), "all cores of every host"),
-        (GROUP | {"product_release": 2019}, "no", ("standard", 32), "every VM and copy"),
+        (GROUP | {"product_release": 2019}, "no", ("standard", 32), "every VM and replica"),
     ],
 )
 def test_sql_server(database, assurance, expected, shown):

@@ -185,14 +185,14 @@ def test_a_synchronous_copy_loses_no_data():
         dr=hosts + ", host_count: 3, shared_storage: {iscsi: yes}",
         link="round_trip: up-to-5",
     )
-    assert achieved_value_text(loss(result, Event.SITE), "en") == "no data lost"
+    assert achieved_value_text(loss(result, Event.SITE), "en") == "no data loss"
     assert site_losses(result) == [((0, 0), False)]
-    assert "keep no data" not in report(result, "en")
+    assert "are stateless" not in report(result, "en")
 
 
 def test_a_stateless_replica_keeps_no_data():
     result = judged("product: other, stateful: no, disaster: {loss: 0, outage: 2 h}")
-    assert achieved_value_text(loss(result, Event.SITE), "en").startswith("keeps no data")
+    assert achieved_value_text(loss(result, Event.SITE), "en").startswith("stateless")
     assert site_losses(result) == [((0, 0), True)]
 
 

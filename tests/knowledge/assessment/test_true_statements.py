@@ -96,7 +96,7 @@ def test_express_has_no_availability_group(edition, expected):
 def test_azure_for_copies_is_not_called_unavailable(witness, is_assumed):
     text = report(advised({"App": {}}, [SITE | {"offsite": {"azure": "yes"}} | witness]), "en")
     assert "Azure is not available" not in text
-    assert ("Azure was not stated for the witness" in text) == is_assumed
+    assert ("No cloud witness is available" in text) == is_assumed
 
 
 @pytest.mark.sweep

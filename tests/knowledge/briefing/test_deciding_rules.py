@@ -63,7 +63,7 @@ def test_the_rule_against_a_restart_comes_first_where_the_limit_is_under_two_min
     assert rules[-1] == (Side.RECOVERS, "guest-failover-within-a-minute")
     reason = explain_system_method(table, Event.HOST, "en").reason
     assert "2 to 6 min" in reason
-    assert "the limit is 1 min" in reason
+    assert "the RTO is 1 min" in reason
 
 
 def test_nothing_is_held_against_a_restart_that_is_in_time():

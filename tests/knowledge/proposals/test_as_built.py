@@ -127,11 +127,11 @@ def test_the_note_blames_no_other_vms_where_there_are_none():
 @pytest.mark.sweep
 def test_the_row_that_discourages_a_guest_cluster_cites_both_views():
     text = report(proposal_for("one-sql-server").advice, "en")
-    (row,) = (row for row in rows(text, "Method", "Verdict") if "FCI" in row["Method"])
-    assert row["Verdict"].startswith("Discouraged")
-    assert "house rule" in row["Verdict"]
+    (row,) = (row for row in rows(text, "Method", "Result") if "FCI" in row["Method"])
+    assert row["Result"].startswith("Discouraged")
+    assert "we advise against it" in row["Result"]
     for record in ("combined-clustering-discouraged", "combined-clustering-recommended"):
-        assert address_of(record) in cited_addresses(row["Verdict"], text)
+        assert address_of(record) in cited_addresses(row["Result"], text)
 
 
 @pytest.mark.parametrize(
@@ -189,7 +189,7 @@ def test_variants_differ_and_every_output_numbers_them_alike(seed):
     headings = re.findall(r"^## (\d)\\\. (.*)", proposals_markdown(variants, "en"), re.MULTILINE)
     assert [(int(n), name.replace("\\", "")) for n, name in headings] == [*enumerate(names, 1)]
     assert [card.name for card in variant_cards(proposal_of(advice).variants, "en")] == names
-    table = rows(report(advice, "en"), "Design", "Verdict")
+    table = rows(report(advice, "en"), "Design", "Result")
     sites = sites_that_distinguish_variants(variants, "en")
     expected = [
         f"{n}: {descriptive_variant_name(variant, 'en', sites)}"
@@ -198,8 +198,8 @@ def test_variants_differ_and_every_output_numbers_them_alike(seed):
     assert [row["Design"] for row in table] == (expected if len(variants) > 1 else [])
     chosen = proposal_of(advice).chosen
     for number, row in enumerate(table, 1):
-        assert row["Verdict"].startswith("Chosen") == (number == chosen)
-        named = {int(other) for other in re.findall(r"design (\d)", row["Verdict"])}
+        assert row["Result"].startswith("Chosen") == (number == chosen)
+        named = {int(other) for other in re.findall(r"design (\d)", row["Result"])}
         assert chosen not in named if number == chosen else named <= {chosen}
     assert (
         descriptive_variant_name(proposal_of(with_variant(advice, len(names))).variant, "en")

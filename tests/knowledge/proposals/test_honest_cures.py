@@ -58,7 +58,7 @@ def site_rows(advice, name):
 @pytest.mark.parametrize(
     ("language", "values", "task"),
     [
-        ("en", "from 50 to 120 Mbps", "Raise the line between 仙台 and 札幌 from 50 to 120 Mbps."),
+        ("en", "from 50 to 120 Mbps", "Upgrade the WAN link between 仙台 and 札幌 from 50 to 120 Mbps."),
         (
             "ja",
             "50 Mbps から 120 Mbps に",
@@ -82,11 +82,11 @@ def test_a_faster_line_is_ordered_built_and_named_on_page_one(language, values, 
     [
         (
             "en",
-            "meets all stated requirements once the line is raised from 50 to 120 Mbps.",
+            "meets all specified requirements once the WAN link is upgraded from 50 to 120 Mbps.",
         ),
         (
             "ja",
-            "回線を 50 Mbps から 120 Mbps に増速することで、提示されたすべての要件を満たす。",
+            "回線を 50 Mbps から 120 Mbps に増速することで、指定されたすべての要件を満たす。",
         ),
     ],
 )

@@ -111,7 +111,7 @@ def test_a_single_exchange_server_is_judged_by_its_restart_beside_the_remote_mem
         (120, 360),
         False,
     )
-    assert "across the line" in method_row_texts(row, "en").reason
+    assert "across the WAN link" in method_row_texts(row, "en").reason
 
 
 def test_one_host_is_the_reason_against_its_cluster():
@@ -443,7 +443,7 @@ def test_no_loss_on_a_host_failure_does_not_make_a_replica_insufficient_for_the_
     needs = "tolerated: {outage: 5 min, loss: 0}, survive: {site: yes}, disaster: {loss: 2 d}"
     row = table(alone(site, f"product: other, {needs}")).method_row(SITE, "hyper-v-replica")
     reason = method_row_texts(row, "en").reason
-    assert reason.startswith("As the only copy it would also have to cover a host failure")
+    assert reason.startswith("As the only replica it would also have to cover a host failure")
     assert "Meets RPO 2 d." in reason
 
 

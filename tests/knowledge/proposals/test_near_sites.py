@@ -96,8 +96,8 @@ def test_two_buildings_are_offered_replica_where_it_is_fast_enough():
     blueprint = reopened(adopted(variants_of(advice)[-1].design)).blueprint
     assert blueprint.workloads["MES"].copy.kind == "hyper-v-replica"
     assert [cluster.hosts for cluster in blueprint.clusters.values()] == [3, 3]
-    offer = rows(report(advice, "en"), "Design", "Verdict")[-1]
-    assert "becomes a recovery site, so recovery from a disaster is manual" in offer["Verdict"]
+    offer = rows(report(advice, "en"), "Design", "Result")[-1]
+    assert "becomes a recovery site, so recovery from a disaster is manual" in offer["Result"]
 
 
 @pytest.mark.sweep

@@ -45,10 +45,10 @@ def test_a_new_recovery_site_takes_the_controller_of_a_running_cluster():
         ordered(taken(design, "all-controllers-inside", "second-site"), "new-machine", "Far") == 1
     )
     chosen = [
-        row for row in rows(report(assess(design)), "Method") if "Chosen" in row.get("Verdict", "")
+        row for row in rows(report(assess(design)), "Method") if "Chosen" in row.get("Result", "")
     ]
     assert ("Host cluster", "10 s to 1 min") not in [
-        (row["Method"], row["Outage"]) for row in chosen
+        (row["Method"], row["Downtime"]) for row in chosen
     ]
 
 
@@ -92,4 +92,4 @@ def test_a_faster_line_is_ordered_only_if_the_customer_takes_it():
 
 def test_networks_that_are_said_not_to_be_redundant_stop_with_a_switch():
     denied = taken(designed([f"Main, {RUNNING}"], DIRECTORY), "unstated-networks", "deny")
-    assert "One switch can cut off the VMs" in report(assess(denied))
+    assert "The switch is a single point of failure" in report(assess(denied))

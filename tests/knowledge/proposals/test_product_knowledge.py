@@ -200,7 +200,7 @@ def test_copies_beyond_the_licensed_hosts_are_a_question_for_the_reseller(server
         item.count for item in assessment_of(advice).order_items if item.kind is Kind.SQL_LICENCE
     ]
     assert ordered == [96 if asks else 16]
-    assert ("copies on other clusters (136 cores)" in report(advice, "en")) == asks
+    assert ("replicas on other clusters (136 cores)" in report(advice, "en")) == asks
 
 
 ARCHIVE = {"product": "file-server", "instances": 2, "memory": 32, "disk_gb": 30000}

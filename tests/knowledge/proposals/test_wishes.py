@@ -72,7 +72,7 @@ def test_sql_server_that_prefers_a_guest_cluster_becomes_an_fci(release, array, 
     assert decision.option("guest-cluster").verdict == "discouraged"
     assert result.exit_status == 0
     assert warned_of(result).count("combined-clustering-discouraged") == 1
-    assert "although discouraged: “guest cluster”" in design_verdict_with_sources(
+    assert "against our advice: “guest cluster”" in design_verdict_with_sources(
         result.assessment, "en"
     )
 
@@ -102,7 +102,7 @@ def test_a_suitable_wish_is_built_and_the_better_option_named():
     result = assessed({"B": {}, "APP": app})
     assert (built(result, "second_copy", "APP"), result.status) == ("array-replication", "met")
     assert "“Hyper-V Replica”" in chapter(report(result), "Loss of the site")
-    assert "although discouraged" not in report(result)
+    assert "against our advice" not in report(result)
 
 
 def test_a_farm_of_session_hosts_is_their_pool():
@@ -126,7 +126,7 @@ def test_stated_hosts_get_an_availability_group_only_if_planned_and_open(site, s
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    ("language", "sentence"), [("en", "although discouraged"), ("ja", "推奨しないもの")]
+    ("language", "sentence"), [("en", "against our advice"), ("ja", "を採用するが、本書では推奨しない")]
 )
 def test_the_drawback_follows_the_status_and_stands_among_the_risks(language, sentence):
     result = assessed({"A": {"wishes": {"placement": "pinned"}}, "APP": {}})

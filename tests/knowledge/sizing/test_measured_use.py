@@ -143,7 +143,7 @@ def test_iops_reach_the_supplier():
     (order,) = order_tables_by_site(assessment, "en")
     assert any("135,000 IOPS" in cell for row in order.rows for cell in row)
     notes = [sentence.text for _, sentences in order.explanations for sentence in sentences]
-    assert any("10 of 10 VMs (kind not stated)" in text for text in notes)
+    assert any("10 of 10 VMs (kind not specified)" in text for text in notes)
 
 
 def test_only_machines_on_vsphere_are_converted():
