@@ -63,6 +63,7 @@ _BOOLEANS = {"true": "yes", "false": "no"}
 _WHOLE_TEXTS = {
     **dict.fromkeys(("0", "zero", "ゼロ"), 0),
     **dict.fromkeys(("any", "no limit", "unlimited", "制限なし", "無制限"), NO_LIMIT),
+    **dict.fromkeys(("no target", "目標なし"), NO_LIMIT),
 }
 _ENGLISH = "one two three four five six seven eight nine ten eleven twelve"
 _NUMBERS = {"a": 1, "an": 1} | {name: count for count, name in enumerate(_ENGLISH.split(), 1)}

@@ -75,7 +75,7 @@ sheet.kind.text: {en: free text, ja: 自由記述}
 sheet.kind.date: {en: a date (YYYY-MM-DD), ja: 日付 (YYYY-MM-DD)}
 sheet.kind.count: {en: "{least} to {most}", ja: "{least}～{most}"}
 sheet.kind.interval: {en: "a time such as 10 s, 5 min, 4 h", ja: "時間の長さ (例: 10 s、5 min、4 h)"}
-sheet.kind.duration: {en: "a time such as 0, 30 s, 5 min, 4 h, 1 d; no target: `any`", ja: "時間の長さ (例: 0、30 s、5 min、4 h、1 d)、制限なしは `any`"}
+sheet.kind.duration: {en: "a time such as 0, 30 s, 5 min, 4 h, 1 d; no target: `any`", ja: "時間の長さ (例: 0、30 s、5 min、4 h、1 d)、目標なしは `any`"}
 sheet.kind.site: {en: name of a site, ja: サイトの名前}
 sheet.required: {en: must be answered, ja: 回答必須}
 sheet.default-for: {en: "depends on “{what}”", ja: "「{what}」による"}

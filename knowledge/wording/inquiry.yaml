@@ -29,8 +29,8 @@ outcome.none: {en: no acceptable option, ja: 採用できる選択肢なし}
 outcome.unknown: {en: not decided, ja: 未定}
 # Values: one, several, or a range
 value.any-other: {en: any other answer, ja: ほかの回答}
-value.any-limit: {en: any target, ja: 何らかの制限}
-value.limited: {en: "{range}, but not unlimited", ja: "{range} (制限なしを除く)"}
+value.any-limit: {en: any target, ja: 何らかの目標}
+value.limited: {en: "{range}, but with a target", ja: "{range} (目標なしを除く)"}
 range.both: {en: "{one} and {other}", ja: "{one} {other}"}
 count.between: {en: "{first} to {last}", ja: "{first}～{last}"}
 count.from: {en: "{n} or more", ja: "{n}以上"}

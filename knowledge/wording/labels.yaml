@@ -202,7 +202,7 @@ value.ended: {en: ended, ja: 終了}
 value.next: {en: the next release, ja: 次のバージョン}
 value.further: {en: a release after the next one, ja: 2 つ以上先のバージョン}
 value.no-end: {en: no end date, ja: なし}
-value.no-limit: {en: no limit, ja: 制限なし}
+value.no-limit: {en: no target, ja: 目標なし}
 value.as-needed: {en: "as many as needed", ja: "必要な数"}
 value.silent: {en: nothing published, ja: 公開情報なし}
 unit.s: {en: "{n} s", ja: "{n} 秒"}

@@ -68,7 +68,7 @@ def test_each_method_has_its_band_and_each_system_its_row():
         "1 VM",
     ]
     assert words(canvas, "shared-disk") == ["shared disk: VHD Set"]
-    assert words(canvas, "aside")[-2:] == ["automatic restart", "back within 6 min"]
+    assert words(canvas, "aside")[-2:] == ["automatic restart", "down up to 6 min"]
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_a_system_with_only_a_backup_sends_no_replica():
         ("1 h", "Main runs 1 system on 3 hosts", []),
         (
             "30 s",
-            "Not met: recovery time of APP if a host fails\u2002(up to 6 min, limit 30 s)",
+            "Not met: RTO of APP if a host fails\u2002(up to 6 min, target 30 s)",
             ["not-met"],
         ),
     ],

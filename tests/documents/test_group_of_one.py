@@ -43,7 +43,9 @@ def test_no_single_server_gets_a_witness_or_a_plural(share):
         workload.name for workload in workloads if workload.group and workload.group.witness
     ]
     assert {len(workload.machines) for workload in workloads} == {1}
-    plurals = r"(?<![\d.,]) ?\b1 (?:\w+ )?(?:members|VMs|servers|nodes|votes|hosts|copies)\b"
+    plurals = (
+        r"(?<![\d.,]) ?\b1 (?:\w+ )?(?:members|VMs|servers|nodes|votes|hosts|copies|replicas)\b"
+    )
     assert not re.findall(plurals, in_one(advice, "en"))
 
 

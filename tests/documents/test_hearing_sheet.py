@@ -95,7 +95,7 @@ def test_a_row_says_choices_default_and_when_it_is_asked() -> None:
     assert row(sheet, "host_release")[2] == "must be answered"
     assert row(sheet, "guest_system")[2] == "as “Release of the hosts”"
     assert row(sheet, "host_count")[1].startswith("1 to 64;")
-    assert row(sheet, "tolerated.loss")[2] == "no limit"
+    assert row(sheet, "tolerated.loss")[2] == "no target"
     assert row(sheet, "instances")[2] == "As many as the design needs"
     releases = row(sheet, "product_release")[1]
     assert "Microsoft Exchange Server: `2007`, `2010`" in releases

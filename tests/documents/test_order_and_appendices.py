@@ -61,7 +61,7 @@ def test_lines_are_counted_and_their_speeds_are_not_added_up():
 
 def test_an_existing_line_is_named_once_and_as_carrying_no_copies():
     notes = chapter(text(), "Order list")
-    assert notes.count("line to Bristol") == 1
+    assert notes.count("WAN link to Bristol") == 1
     assert "does not use the existing WAN link to Bristol" in notes
 
 

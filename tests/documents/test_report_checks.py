@@ -55,7 +55,7 @@ def test_the_body_names_what_was_assumed_and_not_what_was_given() -> None:
 
 def test_an_assumption_names_its_machines_unless_it_is_about_all() -> None:
     table = rows(told(PRINT % ("ONE", "") + PRINT % ("TWO", ", survive: {site: no}")), "We assume")
-    for words, whom in (("the loss of the site.", "ONE"), ("when a host fails.", "All")):
+    for words, whom in (("the loss of the site.", "ONE"), ("RTO for a host failure.", "All")):
         assert [row["Applies to"] for row in table if words in row["We assume"]] == [whom]
 
 

@@ -145,7 +145,7 @@ def test_what_an_update_removes_is_told_only_to_the_engineer():
 def test_a_long_first_copy_has_its_figures():
     text = report(advised(LAW_OFFICE), "en")
     figures = (
-        r"first copy to Manchester sends whole disks: 3\.[45] TB take 4 d at 100 Mbps"  # 3.2 TiB
+        r"Initial replication to Manchester sends whole disks: 3\.[45] TB take 4 d at 100 Mbps"
     )
     assert re.search(figures, chapter(text, "Capacity"))
 

@@ -149,6 +149,9 @@ def test_every_question_gets_a_value_even_if_nothing_is_answered(entity: str) ->
         ("十五分", 900),
         ("ゼロ", 0),
         ("制限なし", NO_LIMIT),
+        ("no limit", NO_LIMIT),
+        ("no target", NO_LIMIT),
+        ("目標なし", NO_LIMIT),
     ],
 )
 def test_durations_are_read(text: str, amount: int) -> None:

@@ -102,14 +102,14 @@ _LIMITS = [value for value in values_of("workload", "tolerated.loss") if value !
             "longer than 10 s and at most 2 min",
             "10 秒超 2 分以下",
         ),
-        (OUTAGE, [NO_LIMIT], "no limit", "制限なし"),
+        (OUTAGE, [NO_LIMIT], "no target", "目標なし"),
         (OUTAGE, [31_536_000, NO_LIMIT], "365 d or longer", "365 日以上"),
-        # nothing but "no limit" stands against a limit of any length
+        # nothing but "no target" stands against a limit of any length
         (
             LOSS,
             _LIMITS,
             "any target",
-            "何らかの制限",
+            "何らかの目標",
         ),
         (LOSS, [0, 1, 2, 29, 30], "at most 30 s", "30 秒以下"),
         # words

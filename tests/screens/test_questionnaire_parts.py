@@ -128,8 +128,8 @@ def unknown_host_failure() -> Design:
 @pytest.mark.parametrize(
     ("language", "assumed", "unknown", "required"),
     [
-        ("en", "assumed: no limit", "violet-badge[unknown]", "orange-badge[required]"),
-        ("ja", "仮定: 制限なし", "violet-badge[不明]", "orange-badge[必須]"),
+        ("en", "assumed: no target", "violet-badge[unknown]", "orange-badge[required]"),
+        ("ja", "仮定: 目標なし", "violet-badge[不明]", "orange-badge[必須]"),
     ],
 )
 def test_assumed_unknown_and_missing_carry_a_word_each(

@@ -152,6 +152,6 @@ def test_standalone_hosts_are_not_enough_for_a_limit_that_only_a_restart_keeps()
 @pytest.mark.parametrize("outage", ["10 min", "30 min", "4 h"])
 def test_a_variant_has_the_same_verdict_in_every_output(outage):
     proposal = propose(parse(DESIGN % ("", "other", outage)).design, AS_OF)
-    command = re.findall(r"Verdict\W+([\w ]+)", proposals_markdown(proposal.variants, "en"))
+    command = re.findall(r"Decision\W+([\w ]+)", proposals_markdown(proposal.variants, "en"))
     rows = rows_in_rationale(variants_chapter.variant_comparison_section, proposal.advice)
     assert command == [row[-1].word.casefold() for row in rows]
