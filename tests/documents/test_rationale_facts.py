@@ -172,7 +172,7 @@ def test_a_campus_cluster_does_not_take_the_credit_for_a_group_on_it():
     advice = recommended(design, AS_OF)
     text = report(advice, "en") + "".join(appendices(advice, "en").values())
     assert "(campus cluster) with availability group | 10 s to 1 min" in text
-    assert "| Availability group (a further copy at another site) |" in text
+    assert "| Availability group (a further replica at another site) |" in text
     # 4 hosts with 2 ports of each speed, on 4 switches
     (switch,) = (row for row in text.splitlines() if row.startswith("| Switch |"))
     assert "each has 2 ports at 10 Gbps and 2 ports at 25 Gbps in use" in switch

@@ -186,7 +186,7 @@ def test_a_branch_that_recovers_at_another_site_gets_no_idle_second_host():
 
 def test_a_stated_line_without_copies_is_shown_and_told_from_the_one_to_order():
     text = report(depot_that_recovers_elsewhere(), "en")
-    assert "Copies to Swindon take a new line" in chapter(text, "Order list")
+    assert "Replication to Swindon needs a new WAN link" in chapter(text, "Order list")
     answers = appendices(depot_that_recovers_elsewhere(), "en")["answers"]
     assert "53" in [row["Specified"] for row in rows(answers, "Item", "Specified")]
 

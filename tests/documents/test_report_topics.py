@@ -100,7 +100,7 @@ def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
     text = report(advised(SITE % f"{site}, wishes: {{witness: nothing}}" + WORKLOAD), "en")
     (row,) = settings(text, "witness")
     assert row["Value"] == "No witness"
-    assert re.search("in operation.*disk witness", row["Why"])
+    assert re.search("existing configuration.*disk witness", row["Why"])
     (row,) = settings(report(advised(SITE % site + WORKLOAD), "en"), "witness")
     assert phrase("assessment.recommended.witness", "en") in row["Why"]
 

@@ -115,9 +115,7 @@ def test_edit_leads_to_the_limit_of_the_system():
 @pytest.mark.sweep
 def test_a_limit_that_nobody_has_confirmed_is_marked():
     design = with_untiered_workloads_in_middle_tier(one_site(), "en")
-    (requirement,) = (
-        line for line in shown(opened("en", design)).splitlines() if "Back within" in line
-    )
+    (requirement,) = (line for line in shown(opened("en", design)).splitlines() if "**RTO " in line)
     assert "(assumed)" in requirement
 
 

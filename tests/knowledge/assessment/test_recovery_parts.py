@@ -78,7 +78,7 @@ def test_the_line_to_an_added_controller_is_a_part(link, state):
     advice = advised(sites, workloads, [{"between": ["A", "B"], **link}])
     assert lines(advice) == {"A-B": state}
     _, order = order_tables_by_site(assessment_of(advice), "en")
-    assert any("line to A" in step.text for _, steps in order.explanations for step in steps)
+    assert any("WAN link to A" in step.text for _, steps in order.explanations for step in steps)
 
 
 def test_a_recovered_workload_has_a_line_to_its_controller():
