@@ -4,7 +4,7 @@ sheet.jobs: {en: "Backup and replication", ja: "バックアップと複製"}
 for-site: {en: "{what} (for {site})", ja: "{what} ({site}用)"}
 off-site-part: {en: "{what}, outside the site", ja: "{what} (サイト外)"}
 see-sheet: {en: "as entered in the parameter sheet", ja: "パラメーターシートの記入値"}
-check: {en: "Check the existing settings against these values, and correct those that fall short.", ja: "既存の設定を次の値と照合し、満たしていないものを修正します。"}
+check: {en: "Check the existing settings against these values, and correct those that fall short.", ja: "既設の設定を次の値と照合し、満たしていないものを修正します。"}
 enabled: {en: "enabled", ja: "有効"}
 from-host: {en: "from the hosts", ja: "ホスト側で取得"}
 in-guests: {en: "inside the guests", ja: "ゲスト OS 内で取得"}
@@ -22,7 +22,7 @@ setting.interval: {en: "Interval", ja: "間隔"}
 setting.retention: {en: "Retention in days", ja: "保持日数"}
 setting.method: {en: "Method", ja: "方式"}
 setting.protection: {en: "Protection against deletion", ja: "削除への対策"}
-setting.left-out: {en: "Not counted in the size of the store", ja: "保管先の容量に含まないシステム"}
+setting.left-out: {en: "Not counted in the size of the repository", ja: "保存先の容量に含まないシステム"}
 setting.target: {en: "Target", ja: "複製先"}
 setting.mode: {en: "Mode", ja: "同期方式"}
 setting.age: {en: "Maximum age of the latest copy", ja: "最新のコピーの経過時間の上限"}
@@ -74,10 +74,10 @@ arbiter.expected: {en: "Both sides reach it.", ja: "両側から接続可能"}
 storage-software.step: {en: "By the vendor's guide, not by these scripts: install the virtual SAN with its mirror links, and create its iSCSI disks before the hosts connect to them.", ja: "ホストから接続する前に、ベンダーの手順書に従って仮想 SAN とミラー用の回線を構成し、iSCSI ディスクを作成します (本書のスクリプトの対象外)。"}
 storage-software.test: {en: "Read the state of each mirrored disk.", ja: "ミラー構成の各ディスクの状態を確認"}
 storage-software.expected: {en: "All copies are in sync.", ja: "すべてのコピーが同期済み"}
-backup-store.step: {en: "Install the store with the cables and address of the parameter sheet, and add it to the backup software. Give it administrator accounts of its own, outside the domain.", ja: "バックアップ保管先を設置し、パラメーターシートのとおりに配線と IP アドレスを設定して、バックアップ ソフトウェアに登録します。管理者アカウントは、ドメインとは別の専用のものにします。"}
+backup-store.step: {en: "Install the repository with the cables and address of the parameter sheet, and add it to the backup software. Give it administrator accounts of its own, outside the domain.", ja: "バックアップ保存先を設置し、パラメーターシートのとおりに配線と IP アドレスを設定して、バックアップ ソフトウェアに登録します。管理者アカウントは、ドメインとは別の専用のものにします。"}
 backup-store.test: {en: "Read the usable capacity and the speed of each port.", ja: "実効容量と各ポートの速度を確認"}
 backup-store.expected: {en: "Both are as in the order list.", ja: "どちらも調達品一覧のとおり"}
-backup.step: {en: "Set up the storage for the off-site backup as in the parameter sheet. Give it administrator accounts of its own, outside the domain.", ja: "パラメーターシートに従って、遠隔地バックアップの保管先を用意します。管理者アカウントは、ドメインとは別の専用のものにします。"}
+backup.step: {en: "Set up the storage for the off-site backup as in the parameter sheet. Give it administrator accounts of its own, outside the domain.", ja: "パラメーターシートに従って、遠隔地バックアップの保存先を用意します。管理者アカウントは、ドメインとは別の専用のものにします。"}
 backup.test: {en: "Restore one VM to an isolated network, using only this copy and the keys kept off site.", ja: "このコピーと遠隔地に保管したキーだけを使用し、仮想マシン 1 台を隔離したネットワークに復元"}
 backup.expected: {en: "The VM starts. The time taken is recorded.", ja: "仮想マシンが起動。所要時間を記録"}
 load-balancer.step: {en: "Install the load balancer as in the parameter sheet; a virtual one needs no cables. Pair two of them, on separate hardware. Give each service a virtual address, its servers and a health probe.", ja: "パラメーターシートに従ってロード バランサーを設置します (仮想アプライアンスは配線不要)。2 台の場合は、別々のハードウェア上で冗長構成にします。サービスごとに、仮想 IP アドレス、振り分け先、ヘルス チェックを設定します。"}
@@ -91,7 +91,7 @@ spare.test: {en: "Use it in a test recovery on an isolated network.", ja: "隔�
 spare.expected: {en: "The recovered service works through it.", ja: "復旧したサービスを利用可能"}
 replication-software.step: {en: "Install and license the software, with its management server where it survives the source.", ja: "ソフトウェアをインストールし、ライセンスを登録します。管理サーバーは、複製元の障害の影響を受けない場所に置きます。"}
 replication-software.test: {en: "Run the product's test failover on an isolated network.", ja: "隔離したネットワークで、製品のテスト フェールオーバーを実行"}
-replication-software.expected: {en: "The copies start.", ja: "複製先の仮想マシンが起動"}
+replication-software.expected: {en: "The replicas start.", ja: "複製先の仮想マシンが起動"}
 azure.step: {en: "Prepare the subscription, with enough vCPU quota in the target region for all protected VMs.", ja: "サブスクリプションを用意し、保護する全仮想マシン分の vCPU クォータを復旧先のリージョンで確保します。"}
 azure.test: {en: "Run a test failover to an isolated network in Azure.", ja: "Azure 上の隔離したネットワークへのテスト フェールオーバーを実行"}
 azure.expected: {en: "The VMs start. The time taken is recorded.", ja: "仮想マシンが起動。所要時間を記録"}
@@ -100,7 +100,7 @@ standby.step: {en: "Install the same release of the product on the standby, load
 standby.test: {en: "Make a test change, and time its arrival at the standby.", ja: "試験用の変更を加え、待機系に届くまでの時間を測定"}
 standby.expected: {en: "It arrives within the RPO.", ja: "RPO 以内に到達"}
 machines.step: {en: "By the vendor's guide, not by these scripts: set up {what}.", ja: "ベンダーの手順書に従い、{what}を構成します (本書のスクリプトの対象外)。"}
-machines.step.scripted: {en: "After the initial copy, confirm these values with `Get-VMReplication`, and set up an alert on the replication health.", ja: "初回のコピーの完了後に `Get-VMReplication` で次の値を確認し、レプリケーションの正常性の監視を設定します。"}
+machines.step.scripted: {en: "After the initial replication, confirm these values with `Get-VMReplication`, and set up an alert on the replication health.", ja: "初期レプリケーションの完了後に `Get-VMReplication` で次の値を確認し、レプリケーションの正常性の監視を設定します。"}
 machines.test: {en: "Read the replication statistics of a working day.", ja: "業務日 1 日分の複製の統計を確認"}
 machines.expected: {en: "Each cycle ended within its interval.", ja: "毎回の複製が間隔内に完了"}
 volumes.step: {en: "Set up {what} for every volume that holds these VMs.", ja: "対象の仮想マシンを格納するすべてのボリュームに、{what}を構成します。"}
@@ -137,7 +137,7 @@ shipping.step: {en: "Run both the backup job and the copy job at this interval, 
 shipping.test: {en: "Read a working day's history of the backup, copy and restore jobs.", ja: "バックアップ、コピー、復元の各ジョブの履歴を、業務日 1 日分確認"}
 shipping.expected: {en: "No run failed or was skipped.", ja: "失敗や未実行なし"}
 log-backup: {en: "Schedule of log backups", ja: "ログ バックアップのスケジュール"}
-log-backup.step: {en: "Back up the logs of each database to the backup store at this interval, all day.", ja: "各データベースのログを、次の間隔で終日、バックアップ保管先に取得します。"}
+log-backup.step: {en: "Back up the logs of each database to the backup repository at this interval, all day.", ja: "各データベースのログを、次の間隔で終日、バックアップ保存先に取得します。"}
 log-backup.test: {en: "Read a working day's history of the log backups.", ja: "ログ バックアップの履歴を、業務日 1 日分確認"}
 log-backup.expected: {en: "No gap is longer than the interval.", ja: "設定した間隔を超える空白なし"}
 vm-backup: {en: "Backup jobs", ja: "バックアップ ジョブ"}

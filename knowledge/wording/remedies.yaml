@@ -1,5 +1,5 @@
 # A change of an answer as the action that it takes, by question or by question and value.
-# {who} is the site, link or workload. A change without an entry is told as "set X to Y".
+# {who} is the site, link or workload. Every answer that a fix may change needs an entry.
 and: {en: "{first}, and {second}", ja: "{first}。あわせて、{second}"}
 or: {en: "{first}; or {second}", ja: "{first}。または、{second}"}
 or-later: {en: "{value} or later", ja: "{value} 以降"}

@@ -36,7 +36,7 @@ column.way:
   en: "Recovery"
   ja: "復旧方法"
 column.outage:
-  en: "Outage"
+  en: "Downtime"
   ja: "停止時間"
 column.loss:
   en: "Data loss"
@@ -102,7 +102,7 @@ host.quorum:
   en: "If the whole cluster has stopped, bring back a host or the witness. **Can lose data:** as a last resort, with approval and the failed hosts off, run `Start-ClusterNode -ForceQuorum` on one host, then `Start-ClusterNode -PreventQuorum` on the others."
   ja: "クラスター全体が停止した場合は、ホストまたはクォーラム監視を復旧します。**データ損失のおそれ**: 最後の手段として、承認を得て障害ホストの電源を切り、1 台で `Start-ClusterNode -ForceQuorum` を、続いて残りで `Start-ClusterNode -PreventQuorum` を実行します。"
 host.alone:
-  en: "{alone}: VMs do not restart on another host. **Leave alone any system that another VM has taken over.** If the host will not start, keep it off. Of the systems that are down, fail over those that have a replica or standby (chapter 2), and restore the others to another host (chapter 4)."
+  en: "{alone}: VMs do not restart on another host. **Leave alone any system that has already failed over.** If the host will not start, keep it off. Of the systems that are down, fail over those that have a replica or standby (chapter 2), and restore the others to another host (chapter 4)."
   ja: "{alone}: 仮想マシンは別のホストで自動的には再起動しません。**他の仮想マシンが引き継いだシステムは操作しません**。ホストが起動しない場合は電源を切り、停止中のシステムのうちレプリカや待機系があるものを切り替えます (2 章)。その他は別のホストへ復元します (4 章)。"
 host.repair:
   en: "Check each system as a user, and have the host repaired. Until then, stop no other host."
@@ -232,7 +232,7 @@ step.array:
   ja: "{target}の複製先 LUN を書き込み可能にし、ホストに割り当てます。装置ベンダーの手順書: ________"
 step.vendor:
   en: "In the replication product's console, fail the VMs over to {target}. The vendor's procedure: ________"
-  ja: "レプリケーション製品の管理画面で、仮想マシンを{target}へ切り替えます。ベンダーの手順書: ________"
+  ja: "レプリケーション製品の管理画面で、仮想マシンを{target}へフェールオーバーします。ベンダーの手順書: ________"
 step.vendor.back:
   en: "By the product's procedure, replicate from {target} to {source}, which overwrites the data there. Stop the applications, let the last changes arrive, and switch back."
   ja: "製品の手順に従い、{target}から{source}へ同期します (旧データは上書き)。アプリケーションを停止し、最後の変更が転送されてから切り戻します。"
@@ -306,8 +306,8 @@ backup.unspecified:
   en: "the design specifies no backup schedule"
   ja: "バックアップの周期は設計上未指定"
 backup.copy:
-  en: "off-site copy at {site}"
-  ja: "遠隔地の保管先 {site}"
+  en: "off-site backup at {site}"
+  ja: "遠隔地の保存先 {site}"
 restore.isolate:
   en: "After data corruption or ransomware, disconnect the affected VMs and pause backup jobs and any replication. Do not fail over: replication copies the damage."
   ja: "データ破損やランサムウェア被害の場合は、対象の仮想マシンを切り離し、バックアップとレプリケーションを一時停止します。破損も複製されるため、フェールオーバーはしないでください。"

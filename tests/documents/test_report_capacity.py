@@ -67,7 +67,7 @@ def test_a_line_that_is_too_slow_is_told_with_the_one_that_would_do() -> None:
 def test_without_figures_nothing_is_guessed() -> None:
     text = report(advised(LOADED.replace("memory: 8, ", "") % (128, 100)), "en")
     expected, status = missed(text)["A host fails", "Memory"]
-    assert ("Not stated" in expected, status) == (True, "Unknown")
+    assert ("Not specified" in expected, status) == (True, "Unknown")
     assert any("How much memory" in row["Subject"] for row in decisions(text))
     assert "Memory" not in {row["Resource"] for row in rows(text, "Resource")}
 
