@@ -24,5 +24,5 @@ next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}
 limits: {en: Recovery targets of each system, ja: システムごとの復旧目標}
-limits.about: {en: "The summary shows only the strictest target of a row. The table {table} gives each system's own, as RTO / RPO.", ja: "概要の表には、各行で最も厳しい要件だけを記載した。システムごとの要件 (RTO / RPO) を表 {table} に示す。"}
+limits.about: {en: "The summary shows only the strictest target of a row. The table {table} gives each system's own, as RTO / RPO.", ja: "概要の表は、各行で最も厳しい目標だけを示す。システムごとの RTO / RPO を表 {table} に示す。"}
 limits.systems: {en: Targets of, ja: 対象}

@@ -328,7 +328,7 @@ note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {marg
 note.backup.lost-with-site: {en: "The repository is lost with the site, and no copy of it is kept elsewhere.", ja: "保存先はサイトの被災時に失われ、遠隔地のコピーもない。"}
 note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}のホストの外部に新設する保存先へコピーする。"}
 note.backup.copy.third-place: {en: "The backups are copied to new storage at a third location or in the cloud.", ja: "バックアップは、第 3 の拠点またはクラウドに新設する保存先へコピーする。"}
-note.backup.copy.no-second-site: {en: "A second site was specified for them, but none can be reached.", ja: "保管先には別のサイトが指定されているが、接続できるサイトがない。"}
+note.backup.copy.no-second-site: {en: "A second site was specified for them, but none can be reached.", ja: "保存先には別のサイトが指定されているが、接続できるサイトがない。"}
 note.backup.copy-schedule: {en: "A copy is sent every {hours} h; with its transfer, it is at most {age} h old.", ja: "コピーは {hours} 時間ごとに行う。転送時間を含めると、最大で {age} 時間前のデータになる。"}
 note.backup.copy-line: {en: "Sending them takes about {mbps} Mbps, which is not on the order list.", ja: "転送には約 {mbps} Mbps を使用する。この帯域は調達品に含まない。"}
 note.backup.capped: {en: "For {names}, the retention of the tier is capped at {days} days, the default tombstone lifetime; an older backup of the directory cannot be used.", ja: "{names}は、復元できる期間を、廃棄 (Tombstone) の有効期間の既定値である{days}日に短縮する。これより古いディレクトリのバックアップは使用できない。"}
