@@ -65,7 +65,7 @@ when.isolation: {en: "{what} while the site is cut off", ja: "サイト孤立時
 when.corruption: {en: "{what} after data corruption", ja: "データ破損時の{what}"}
 measure.retention: {en: backup retention, ja: バックアップ保持期間}
 measure.isolated-backup: {en: an isolated backup, ja: バックアップの隔離保管}
-measure.third-copy: {en: a copy at a third site, ja: 3 つ目の拠点への複製}
+measure.third-copy: {en: a replica at a third site, ja: 3 つ目の拠点への複製}
 measure.recovery-points: {en: earlier recovery points, ja: 過去の時点への復元}
 measure.nodes-apart: {en: nodes on different hosts, ja: ノードの別ホストへの配置}
 measure.readable-secondaries: {en: readable secondaries, ja: 読み取り可能なセカンダリ}
@@ -362,7 +362,7 @@ reason.hosts-do-not-add-up: {en: "The clusters have {names} hosts, which is not 
 reason.no-such-workload: {en: "It depends on {names}, which is no system of this design.", ja: "依存先の{names}が、本設計にない。"}
 reason.dependency-cycle: {en: "The dependencies form a cycle: {names}.", ja: "依存関係が循環している ({names})。"}
 reason.provider-unreachable: {en: "It depends on {provider}, and no WAN link joins the sites where they would run.", ja: "依存先の{provider}が稼働するサイトとの間に、回線がない。"}
-reason.no-third-site: {en: "A copy at a third site is required, and the design has no third site that the replica site can reach.", ja: 3 つ目の拠点への複製が必要であるが、レプリカ サイトから接続できる 3 つ目のサイトが設計にない。}
+reason.no-third-site: {en: "A replica at a third site is required, and the design has no third site that the replica site can reach.", ja: 3 つ目の拠点への複製が必要であるが、レプリカ サイトから接続できる 3 つ目のサイトが設計にない。}
 reason.third-site-too-old: {en: "The hosts at {site} are too old for extended replication.", ja: "{site}のホストはバージョンが古く、拡張レプリケーションに使用できない。"}
 reason.third-site-without-controller: {en: "With the first two sites lost, its replica at {site} would start without a domain controller.", ja: "2 つのサイトを失った場合、{site}のレプリカを起動しても、ドメイン コントローラーがない。"}
 
@@ -538,7 +538,7 @@ hint.condition-denied: {en: "Fulfil the condition, or choose a design that does 
 reason.fact-not-built: {en: "This design differs from what is specified under “{what}”, because that does not fit the other answers.", ja: "「{what}」の回答はほかの回答と両立しないため、本設計には回答と異なる点がある。"}
 reason.attached-storage: {en: "“{what}” is specified, but no guest cluster is built. Replicas and backups from the hosts leave out any data on that storage.", ja: "「{what}」の回答があるが、ゲスト クラスターは構成しない。そのストレージ上のデータは、ホストからの複製やバックアップに含まれない。"}
 reason.third-copy-is-built: {en: "The replicas are sent on to {site}.", ja: "レプリカを{site}へさらに複製する。"}
-reason.no-third-copy: {en: "This design has no copy at a third site; it builds one only by extending Hyper-V Replica.", ja: "3 つ目の拠点への複製がない。本書で設計できるのは、Hyper-V レプリカの拡張レプリケーションだけである。"}
+reason.no-third-copy: {en: "This design has no replica at a third site; it builds one only by extending Hyper-V Replica.", ja: "3 つ目の拠点への複製がない。本書で設計できるのは、Hyper-V レプリカの拡張レプリケーションだけである。"}
 reason.recovery-points-are-kept: {en: "The recovery points are kept long enough.", ja: "必要な期間、過去の時点の状態を保持する。"}
 reason.no-recovery-points: {en: "No replica keeps recovery points for that long.", ja: "本設計の複製では、必要な時点まで戻すことができない。"}
 reason.only-one-node: {en: "Only one node runs at the site.", ja: "サイト内のノードは 1 台だけである。"}

@@ -74,7 +74,7 @@ misses.replication-encryption: {en: "It would not encrypt the replication traffi
 misses.data-outside: {en: "It would not replicate the data kept outside the virtual disks.", ja: "この案では、仮想ハード ディスク以外に置いたデータが複製されない。"}
 misses.shared-data: {en: "It would not replicate the data on the shared disks.", ja: "この案では、共有ディスクのデータが複製されない。"}
 misses.recovery-points: {en: "It would not provide the required earlier recovery points.", ja: "この案では、必要な過去の時点に復元できない。"}
-misses.third-place: {en: "It would not provide the copy at a third site.", ja: "この案では、3 つ目の拠点に複製できない。"}
+misses.third-place: {en: "It would not provide the replica at a third site.", ja: "この案では、3 つ目の拠点に複製できない。"}
 misses.cluster-access: {en: "Administrators could not reach the cluster.", ja: "この案では、管理者がクラスターに接続できない。"}
 misses.network-path: {en: "No network would carry this traffic.", ja: "この案では、この通信に使用するネットワークがない。"}
 misses.deployment: {en: "It does not fit the specified deployment.", ja: "この案は、指定された導入構成に合わない。"}

@@ -9,7 +9,7 @@ host_cluster_chosen: {en: the site has a host cluster, ja: サイトにホスト
 target_host_cluster_workable: {en: a host cluster is possible at the replica site, ja: 複製先でホスト クラスターを構成できる}
 target_host_cluster_chosen: {en: the replica site has a host cluster, ja: 複製先にホスト クラスターがある}
 target_kind: {en: replication target, ja: 複製先}
-target_demanded: {en: a copy at another site is required, ja: 別のサイトへの複製の指定}
+target_demanded: {en: a replica at another site is required, ja: 別のサイトへの複製の指定}
 target_role: {en: role of the replica site, ja: 複製先サイトの役割}
 target_host_release: {en: release of the hosts at the replica site, ja: 複製先ホストのバージョン}
 target_places_replication: {en: storage replication between the locations of the replica site, ja: 複製先の 2 か所の間のストレージ レプリケーション}
@@ -46,7 +46,7 @@ converged_adapters_suffice: {en: there are enough network adapters for a converg
 adapters_needed: {en: network adapters needed, ja: 必要な NIC の数}
 adapters_for_storage: {en: network ports for an SMB 3 share or a virtual SAN, ja: SMB 3 共有または仮想 SAN に使用する NIC の数}
 adapters_suffice: {en: the hosts have enough network adapters, ja: ホストに必要な数の NIC がある}
-needs_copy_on_another_host: {en: a copy on another host has to cover a host failure, ja: ホストの障害には、別ホストへの複製で備える}
+needs_copy_on_another_host: {en: a replica on another host has to cover a host failure, ja: ホストの障害には、別ホストへの複製で備える}
 backup_beside_replica: {en: an off-site backup covers the loss of the site beside a replica on another host, ja: 別ホストのレプリカと併用する遠隔地バックアップで、サイトの被災に備えられる}
 replica_interval_best: {en: most suitable replication frequency, ja: レプリケーションの頻度のうち最も適したもの}
 takes_part_in_replication: {en: the site sends or receives replicas, ja: サイトがレプリケーションの対象である}

@@ -151,7 +151,7 @@ misses.disaster-loss: {en: RPO for a disaster, ja: 災害時の目標復旧時�
 misses.replication-encryption: {en: encryption of replication, ja: レプリケーション通信の暗号化}
 misses.data-outside: {en: replication of data outside virtual disks, ja: 仮想ハード ディスク以外に置いたデータの複製}
 misses.recovery-points: {en: recovery to earlier points in time, ja: 過去の時点への復元}
-misses.third-place: {en: a copy at a third site, ja: 3 つ目の拠点への複製}
+misses.third-place: {en: a replica at a third site, ja: 3 つ目の拠点への複製}
 misses.deployment: {en: the specified deployment, ja: 指定された導入構成}
 misses.cluster-access: {en: access to the cluster for its administration, ja: クラスターへの管理用の接続}
 misses.network-path: {en: a network that carries this traffic, ja: この通信に使用するネットワークの確保}

@@ -135,7 +135,7 @@ divides:
   en: "Each of the {count} servers gets a partner of its own, and becomes a workload."
   ja: "{count} 台のサーバーをそれぞれ別のワークロードに分け、1 台ずつ冗長化する。"
 usb:
-  en: Every method takes a USB device server on the network, and a copy at another site takes a second device there.
+  en: Every method takes a USB device server on the network, and a replica at another site takes a second device there.
   ja: どの方式でも、ネットワーク上の USB デバイス サーバーが必要である。別のサイトに複製する場合は、そちらにもデバイスを用意する。
 on-excerpt:
   en: In a design of this size, a method is tried with the workload and what it depends on. Whether the hosts have room for its VMs is checked once it is chosen.

@@ -29,7 +29,7 @@ stretched_cluster_needs_a_host_cluster:
   en: These hosts form no cluster that could be stretched.
   ja: ホストがクラスターを構成していないため、2 か所にまたがる構成にはできない。
 stretched_cluster_makes_no_copy_at_the_named_site:
-  en: A copy at another site is required, and this cluster is lost with its two locations.
+  en: A replica at another site is required, and this cluster is lost with its two locations.
   ja: 別のサイトへの複製が必要であるが、このクラスターは 2 か所が同時に被災すると停止する。
 stretched_cluster_needs_two_places:
   en: "It needs hosts and storage in two locations, and this cluster is in one."

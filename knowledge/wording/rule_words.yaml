@@ -328,8 +328,8 @@ clause.guests_meet.no: {en: "guest-level protection alone cannot cover {failure}
 clause.guest_layer_chosen: {en: "the guest-level protection is {value}", ja: "ゲスト レベルの保護が{value}である"}
 clause.host_layer_chosen: {en: "the host-level protection is {value}", ja: "ホスト レベルの保護が{value}である"}
 clause.guest_storage_chosen: {en: "the storage of the guest cluster is {value}", ja: "ゲスト クラスターのストレージが{value}である"}
-clause.needs_copy_on_another_host.yes: {en: a host failure has to be covered by a copy on another host, ja: ホストの障害に別ホストへの複製で備える必要がある}
-clause.needs_copy_on_another_host.no: {en: a host failure does not have to be covered by a copy on another host, ja: ホストの障害に別ホストへの複製で備える必要がない}
+clause.needs_copy_on_another_host.yes: {en: a host failure has to be covered by a replica on another host, ja: ホストの障害に別ホストへの複製で備える必要がある}
+clause.needs_copy_on_another_host.no: {en: a host failure does not have to be covered by a replica on another host, ja: ホストの障害に別ホストへの複製で備える必要がない}
 clause.backup_beside_replica.yes: {en: an off-site backup can cover the loss of the site beside a replica on another host, ja: 別ホストのレプリカと併用する遠隔地バックアップでサイトの被災に備えられる}
 clause.backup_beside_replica.no: {en: no off-site backup covers the loss of the site beside a replica on another host, ja: 別ホストのレプリカと遠隔地バックアップの併用ではサイトの被災に備えられない}
 clause.replica_interval_best: {en: "the most suitable replication interval is {value}", ja: "レプリケーションの頻度のうち最も適したものが{value}である"}

@@ -170,7 +170,7 @@ replica.takes: {en: "That needs hosts at that site, a WAN link, and a Replica Br
 replica.takes.standalone: {en: "That needs hosts at that site and a WAN link.", ja: "これには、複製先のホストと回線が必要である。"}
 replica.takes.sites: {en: "That needs spare capacity at the receiving site, enough bandwidth, and a Replica Broker on each cluster that receives replicas, also for failing back.", ja: "これには、複製先の空き容量と回線の帯域幅のほか、切り戻しを含めて複製を受信する各クラスターにレプリカ ブローカーが必要である。"}
 replica.not-for: {en: "It cannot be used for {whom}, which would need another method.", ja: "ただし、{whom}には使用できないため、別の方式が必要になる。"}
-replica.ruled-out: {en: "Hyper-V Replica cannot be used with this configuration, so a copy at another site would need a different method.", ja: "本構成では Hyper-V レプリカを使用できないため、別のサイトに複製する場合は、ほかの方式が必要になる。"}
+replica.ruled-out: {en: "Hyper-V Replica cannot be used with this configuration, so a replica at another site would need a different method.", ja: "本構成では Hyper-V レプリカを使用できないため、別のサイトに複製する場合は、ほかの方式が必要になる。"}
 excludes: {en: "That rules it out for {whom}.", ja: "このため、{whom}は対象外である。"}
 only-for: {en: "only for {whom}", ja: "{whom}に限る"}
 clauses: {en: "{one}; {other}", ja: "{one}。{other}"}
@@ -180,7 +180,7 @@ rto.at-risk: {en: "may exceed the RTO", ja: "RTO を超えるおそれ"}
 rpo.not-met: {en: "exceeds the RPO", ja: "RPO を超える"}
 rpo.at-risk: {en: "may exceed the RPO", ja: "RPO を超えるおそれ"}
 with-guests: {en: "{hosts} with {guests}", ja: "{hosts}と{guests}の併用"}
-further-copy: {en: a further copy at another site, ja: 別サイトにも複製}
+further-copy: {en: a further replica at another site, ja: 別サイトにも複製}
 preferred: {en: "“{option}” was specified, although “{better}” suits better.", ja: "「{better}」のほうが利点は多いが、明示的な指定により「{option}」を採用した。"}
 column.event: {en: "Failure", ja: "事象"}
 column.remedy: {en: "What would work", ja: "対処"}
