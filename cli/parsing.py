@@ -63,7 +63,7 @@ def parse_command_line(arguments: list[str], language: str) -> tuple[Verb, Invoc
 
     Help, the version and usage errors raise SystemExit, as in argparse.
     """
-    parser = ArgumentParser(add_help=False, usage="%(prog)s VERB [FILE ...] [options]")
+    parser = ArgumentParser(add_help=False, usage="%(prog)s COMMAND [FILE ...] [options]")
     parser.add_argument("words", nargs="*")
     _add_options_to_parser(parser, (*COMMON, *_VERB_OPTIONS), language)
     options = parser.parse_intermixed_args(_expand_abbreviated_flags(arguments))
@@ -182,7 +182,7 @@ def _parser_for_general_help(language: str) -> ArgumentParser:
         description=phrase("cli.about", language),
         epilog=phrase("cli.exit-codes", language),
     )
-    verbs = parser.add_subparsers(metavar="VERB", help=phrase("cli.help.verb", language))
+    verbs = parser.add_subparsers(metavar="COMMAND", help=phrase("cli.help.verb", language))
     for name in VERBS:
         verbs.add_parser(name, help=phrase(f"cli.verb.{name}", language))
     _add_options_to_parser(parser, COMMON, language)

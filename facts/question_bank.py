@@ -82,6 +82,9 @@ PARTS = (
 _OF_OTHER_VENDORS = "copy-of-another-vendor"
 """An ``ask_when`` that holds where such a kind of second copy is stated."""
 
+_FORMERLY_NOT_STATED = ("Not stated", "記入なし")
+"""The labels of NOT_STATED up to release 1.7."""
+
 Text = Mapping[str, str]
 Value = str | int
 _Words = Mapping[str, tuple[str, ...]]
@@ -131,6 +134,8 @@ class Question:
     states: str = ""
     counts_if_owned: str = ""
     """The question on owning a part; a figure of an owned part is used even if it is not asked."""
+    former_names: tuple[str, ...] = ()
+    """Labels and titles of earlier releases, which stored tables and workbooks still contain."""
 
     @property
     def is_requirement(self) -> bool:
@@ -207,6 +212,8 @@ def _question_from_yaml_entry(entity: str, raw: Mapping[str, Any]) -> Question:
         raise ValueError(f"question {raw['id']}: unknown change {raw['change']}")
     if isinstance(raw.get("ask_when"), dict):
         values["ask_when"] = (values["ask_when"],)
+    if NOT_STATED in raw.get("words", ()):
+        values["formerly"] = {NOT_STATED: _FORMERLY_NOT_STATED, **values.get("formerly", {})}
     if raw.get("propose"):
         values["is_open"] = True
     if kind in ("duration", "count") and raw.get("default") in ("any", "as-needed", NOT_STATED):

@@ -29,7 +29,7 @@
   label: {en: "Reviewer", ja: "審査者"}
   title: {en: "Reviewer", ja: "審査者"}
   help:
-    en: "The person who reviews the design. The name stands in the Approval table."
+    en: "The person who reviews the design. The name appears in the Approval table."
     ja: "設計を審査する担当者です。承認欄に記載します。"
 - id: version
   states: document
@@ -68,8 +68,8 @@
   label: {en: "Encryption of replication", ja: "レプリケーション通信の暗号化"}
   title: {en: "Must replication traffic be encrypted?", ja: "レプリケーションの通信を暗号化する必要がありますか"}
   help:
-    en: "Replication sends the changes of virtual disks over the network. With encryption, Hyper-V Replica needs certificates. If empty, it is proposed for new copies between sites."
-    ja: "レプリケーションでは、仮想ハード ディスクの更新内容をネットワーク経由で転送します。暗号化する場合、Hyper-V レプリカの認証には証明書を使用します。空欄の場合、サイト間の複製を新設するときは暗号化を提案します。"
+    en: "Replication sends the changes of virtual disks over the network. With encryption, Hyper-V Replica needs certificates. If empty, it is proposed for new replication between sites."
+    ja: "レプリケーションでは、仮想ハード ディスクの更新内容をネットワーク経由で転送します。暗号化する場合、Hyper-V レプリカの認証には証明書を使用します。空欄の場合、サイト間のレプリケーションを新設するときは暗号化を提案します。"
 - id: house_rules.combined_clustering
   states: preference
   kind: word
@@ -79,8 +79,9 @@
     discourage: {en: Discourage, ja: 推奨しない}
     allow: {en: Allow, ja: 認める}
   default: discourage
-  label: {en: "House rule: guest cluster on a host cluster", ja: "社内基準: ホスト クラスターとゲスト クラスターの併用"}
-  title: {en: "House rule: guest cluster on top of a host cluster", ja: "社内基準: ホスト クラスターとゲスト クラスターの併用"}
+  label: {en: "Policy: guest cluster on a host cluster", ja: "設計方針: ホスト クラスターとゲスト クラスターの併用"}
+  title: {en: "Policy: guest cluster on top of a host cluster", ja: "設計方針: ホスト クラスターとゲスト クラスターの併用"}
+  former_names: ["House rule: guest cluster on a host cluster", "社内基準: ホスト クラスターとゲスト クラスターの併用", "House rule: guest cluster on top of a host cluster"]
   help:
     en: "A guest cluster is a failover cluster of VMs, a host cluster one of Hyper-V hosts. Using both is supported and published as good practice for production, but is harder to operate. Choose the policy of your organisation."
     ja: "ゲスト クラスターは仮想マシン同士、ホスト クラスターは Hyper-V ホスト同士で構成するフェールオーバー クラスターです。併用はサポート対象であり、本番環境に推奨する公開文書もありますが、運用は複雑になります。社内の方針に合わせて選択してください。"

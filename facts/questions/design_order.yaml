@@ -4,7 +4,7 @@
   kind: word
   unknown: false
   words: &words
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     "yes": {en: "Yes", ja: はい}
     "no": {en: "No", ja: いいえ}
   default: not-stated
@@ -22,5 +22,5 @@
   label: {en: "Software Assurance for SQL Server", ja: "SQL Server のソフトウェア アシュアランス"}
   title: {en: "Is SQL Server licensed with Software Assurance or by subscription?", ja: "SQL Server は、ソフトウェア アシュアランス付きまたはサブスクリプションで契約しますか"}
   help:
-    en: "With it, licences follow a VM between hosts and cover passive copies. If empty, licences are counted with it."
+    en: "With it, licences follow a VM between hosts and cover passive replicas. If empty, licences are counted with it."
     ja: "契約がある場合、ライセンスは仮想マシンとともにホスト間を移動でき、待機系にも適用されます。空欄の場合は、契約ありとして数えます。"

@@ -5,7 +5,7 @@
   unit: Mbps
   least: 1
   most: 999999
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {connected: ["yes"]}
   label: {en: "Bandwidth for replication (Mbps)", ja: "レプリケーション用の帯域幅 (Mbps)"}

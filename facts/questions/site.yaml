@@ -9,8 +9,8 @@
   label: {en: "Role of the site", ja: "サイトの役割"}
   title: {en: "What is this site for?", ja: "このサイトの役割は何ですか"}
   help:
-    en: "The workloads normally run at the main site. A DR (disaster recovery) site receives copies of VMs from another site."
-    ja: "メイン サイトは、通常時にワークロードが稼働するサイトです。DR (ディザスター リカバリー) サイトは、別のサイトの仮想マシンの複製を置くサイトです。"
+    en: "The workloads normally run at the main site. A DR (disaster recovery) site receives replicas of VMs from another site."
+    ja: "メイン サイトは、通常時にワークロードが稼働するサイトです。DR (ディザスター リカバリー) サイトは、別のサイトの仮想マシンのレプリカを置くサイトです。"
 - id: host_release
   states: servers
   kind: word
@@ -28,11 +28,12 @@
   kind: word
   words: &yes_no {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
-  label: {en: "Existing site", ja: "稼働中のサイト"}
-  title: {en: "Is this site already in operation?", ja: "このサイトはすでに稼働していますか"}
+  label: {en: "Existing site", ja: "既設サイト"}
+  title: {en: "Is this an existing site?", ja: "このサイトはすでに稼働していますか"}
+  former_names: ["稼働中のサイト", "Is this site already in operation?"]
   help:
     en: "For a planned site, a release whose support has ended is not recommended. For an existing site, the upgrade path to a later release is shown."
-    ja: "計画中のサイトには、サポートが終了したバージョンを推奨しません。稼働中のサイトについては、新しいバージョンへの移行方法を示します。"
+    ja: "計画中のサイトには、サポートが終了したバージョンを推奨しません。既設サイトについては、新しいバージョンへの移行方法を示します。"
 - id: upgrade_to
   states: servers
   kind: word
@@ -68,7 +69,7 @@
   change: purchase
   least: 16
   most: 262144
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   label: {en: "Installed memory of a host (GB)", ja: "ホスト 1 台の搭載メモリ (GB)"}
   title: {en: "How much memory is installed in each host, in GB?", ja: "各ホストの搭載メモリは何 GB ですか"}
@@ -82,7 +83,7 @@
   change: purchase
   least: 1
   most: 245760
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   label: {en: "Memory of a host for VMs (GB)", ja: "ホスト 1 台の仮想マシン用メモリ (GB)"}
   title: {en: "How much memory does each host have for VMs, in GB?", ja: "各ホストで仮想マシンに使用できるメモリは何 GB ですか"}
@@ -235,7 +236,7 @@
   kind: word
   change: settings
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     outside: {en: Outside the hosts that hold a copy, ja: コピーを保持するホストの外部}
     heartbeat: {en: "No arbiter, only heartbeat links", ja: アービターなし (ハートビートのみ)}
     same-cluster: {en: On a host that holds a copy, ja: コピーを保持するホスト上}
@@ -244,22 +245,22 @@
   label: {en: "Arbiter of the virtual SAN", ja: "仮想 SAN のアービター"}
   title: {en: "Where does the arbiter of the virtual SAN run?", ja: "仮想 SAN のアービターは、どこに置きますか"}
   help:
-    en: "The arbiter decides which of two copies goes on when they lose contact. StorMagic and StarWind call it a witness; it is not the witness of the cluster. With two copies and no answer, the verdict is unknown."
-    ja: "アービターは、2 つのコピーが互いに通信できなくなったときに、どちらが処理を継続するかを決めます。StorMagic と StarWind では Witness と呼びますが、クラスターのクォーラム監視とは別のものです。コピー数が 2 で記入がない場合は、判定できません。"
+    en: "The arbiter decides which of two copies stays online when they lose contact. StorMagic and StarWind call it a witness; it is not the witness of the cluster. With two copies and no answer, the result is unknown."
+    ja: "アービターは、2 つのコピーが互いに通信できなくなったときに、どちらが処理を継続するかを決めます。StorMagic と StarWind では Witness と呼びますが、クラスターのクォーラム監視とは別のものです。コピー数が 2 で未指定の場合は、判定できません。"
 - id: virtual_san.memory
   states: storage
   kind: count
   unit: GiB
   least: 1
   most: 1024
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: *virtual_san
   label: {en: "Memory of the virtual SAN per host (GB)", ja: "仮想 SAN のメモリ (ホストあたり GB)"}
   title: {en: "How much memory does the virtual SAN take on each host, in GB?", ja: "仮想 SAN は、ホスト 1 台あたり何 GB のメモリを使用しますか"}
   help:
-    en: "The vendor's figure for its appliance, with its cache. It is taken from the memory for VMs. Without an answer, the verdict is unknown."
-    ja: "ベンダーが示すアプライアンスのメモリ容量 (キャッシュを含む) です。仮想マシン用のメモリから差し引きます。記入がない場合は、判定できません。"
+    en: "The vendor's figure for its appliance, with its cache. It is taken from the memory for VMs. Without an answer, the result is unknown."
+    ja: "ベンダーが示すアプライアンスのメモリ容量 (キャッシュを含む) です。仮想マシン用のメモリから差し引きます。未指定の場合は、判定できません。"
 - id: witness.two_places
   states: site
   kind: word
@@ -303,7 +304,7 @@
   kind: word
   change: settings
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     third-place: {en: At a third location or in the cloud, ja: 第 3 の拠点またはクラウド}
     first: {en: In the building of the preferred storage system, ja: 優先側のストレージ装置と同じ建物}
     second: {en: In the other building, ja: 非優先側の建物}
@@ -313,8 +314,8 @@
   label: {en: "Arbiter of the storage systems", ja: "ストレージ装置のアービター"}
   title: {en: "Where does the arbiter of the two storage systems run?", ja: "2 台のストレージ装置のアービターは、どこに置きますか"}
   help:
-    en: "The arbiter decides which storage system goes on when they lose contact. NetApp and Pure Storage call it a mediator, HPE a quorum witness. It is not the witness of the cluster, which is needed as well. Building 1 counts as the preferred side. Without an answer, the outage after the loss of a building is unknown."
-    ja: "アービターは、2 台のストレージ装置が互いに通信できなくなったときに、どちらが処理を継続するかを決めます。NetApp と Pure Storage ではメディエーター、HPE では Quorum Witness と呼びます。クラスターのクォーラム監視とは別のもので、両方が必要です。建物 1 を優先側とみなします。記入がない場合、建物が停止したときの停止時間は判定できません。"
+    en: "The arbiter decides which storage system stays online when they lose contact. NetApp and Pure Storage call it a mediator, HPE a quorum witness. It is not the witness of the cluster, which is needed as well. Building 1 counts as the preferred side. Without an answer, the outage after the loss of a building is unknown."
+    ja: "アービターは、2 台のストレージ装置が互いに通信できなくなったときに、どちらが処理を継続するかを決めます。NetApp と Pure Storage ではメディエーター、HPE では Quorum Witness と呼びます。クラスターのクォーラム監視とは別のもので、両方が必要です。建物 1 を優先側とみなします。未指定の場合、建物が停止したときの停止時間は判定できません。"
 - id: places.round_trip
   states: line
   kind: word
@@ -337,7 +338,7 @@
   label: {en: "Name of building 1", ja: "建物 1 の名前"}
   title: {en: "What is the first building or room called?", ja: "1 つ目の建物または部屋の名前は何ですか"}
   help: &building_name
-    en: "The picture and the documents use this name. Of an odd number of hosts, the first building has one more."
+    en: "The diagram and the documents use this name. Of an odd number of hosts, the first building has one more."
     ja: "構成図と文書では、この名前を使用します。ホストの台数が奇数の場合は、1 つ目の建物に 1 台多く設置します。"
 - id: places.second_name
   states: site
@@ -477,8 +478,8 @@
   label: {en: "Domain controller at the site", ja: "サイト内のドメイン コントローラー"}
   title: {en: "Does this site have a domain controller besides those among the workloads?", ja: "ワークロードに含まれるもの以外に、このサイトにドメイン コントローラーを置きますか"}
   help:
-    en: "While its WAN line is down, a site needs a controller of its own for signing in. A VM is added only if the design has controllers of the domain and none runs here. If all run on this cluster, one more is proposed outside it; the first answer does without."
-    ja: "WAN 回線の障害中にサインインするには、サイト内にドメイン コントローラーが必要です。仮想マシンを追加するのは、同じドメインのコントローラーが設計に含まれ、このサイトでは 1 台も稼働していない場合だけです。すべてがこのクラスター上にある場合は、クラスター外への 1 台の追加を提案します。不要な場合は、最初の選択肢を選択してください。"
+    en: "While its WAN link is down, a site needs its own domain controller for sign-ins. A VM is added only if the design has domain controllers and none runs here. If all run on this cluster, one more is proposed outside it; the first answer declines it."
+    ja: "WAN 回線の障害中にサインインするには、サイト内にドメイン コントローラーが必要です。仮想マシンを追加するのは、同じドメインのドメイン コントローラーが設計に含まれ、このサイトでは 1 台も稼働していない場合だけです。すべてがこのクラスター上にある場合は、クラスター外への 1 台の追加を提案します。不要な場合は、最初の選択肢を選択してください。"
 - id: guests_use_iscsi
   states: workload
   kind: word
@@ -553,7 +554,7 @@
   label: {en: "Preferred platform", ja: "希望するホストの構成"}
   title: {en: "Preference: host cluster or standalone hosts", ja: "希望: ホスト クラスターまたはスタンドアロン ホスト"}
   help:
-    en: "In a host cluster, the VMs of a failed host restart on another one, as with vSphere HA. With standalone hosts, they do not. A preference is followed if it is possible; any drawback is named."
+    en: "In a host cluster, the VMs of a failed host restart on another one, as with vSphere HA. With standalone hosts, they do not. A preference is followed where possible, with any drawback noted."
     ja: "ホスト クラスターでは、vSphere HA と同じように、障害が発生したホストの仮想マシンが別のホストで再起動します。スタンドアロン ホストでは再起動しません。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: wishes.host_storage
   states: preference
@@ -567,7 +568,7 @@
   label: {en: "Preferred storage of the host cluster", ja: "希望するホスト クラスターのストレージ"}
   title: {en: "Preference: storage of the host cluster", ja: "希望: ホスト クラスターのストレージ"}
   help:
-    en: "The shared storage for the VMs of the host cluster. In vSphere, it would hold the datastore. A preference is followed if it is possible; any drawback is named."
+    en: "The shared storage for the VMs of the host cluster. In vSphere, it would hold the datastore. A preference is followed where possible, with any drawback noted."
     ja: "ホスト クラスターの仮想マシンを置く共有ストレージです。vSphere では、データストアを置くストレージにあたります。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: wishes.witness
   states: preference
@@ -585,7 +586,7 @@
   label: {en: "Preferred quorum witness", ja: "希望するクォーラム監視"}
   title: {en: "Preference: quorum witness of the host cluster", ja: "希望: ホスト クラスターのクォーラム監視"}
   help:
-    en: "After a failure, the cluster continues only on nodes that hold the majority of votes. A quorum witness adds one vote. A preference is followed if it is possible; any drawback is named."
+    en: "After a failure, the cluster continues only on nodes that hold the majority of votes. A quorum witness adds one vote. A preference is followed where possible, with any drawback noted."
     ja: "障害時、クラスターは過半数の票を持つノードで稼働を継続します。クォーラム監視 (ウィットネス) は、クラスターに 1 票を加えます。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: wishes.placement
   states: preference
@@ -600,7 +601,7 @@
   label: {en: "Preferred placement of VMs", ja: "希望する仮想マシンの配置"}
   title: {en: "Preference: placement of VMs on the hosts", ja: "希望: 仮想マシンのホストへの配置"}
   help:
-    en: "With dynamic placement, a VM may run on any host. A pinned one runs on the owner node of its CSV, the volume that all nodes use at the same time. A preference is followed if it is possible; any drawback is named."
+    en: "With dynamic placement, a VM may run on any host. A pinned one runs on the owner node of its CSV, the volume that all nodes use at the same time. A preference is followed where possible, with any drawback noted."
     ja: "動的配置では、仮想マシンをどのホストでも稼働させます。固定配置では、仮想マシンを置いた CSV (全ノードが同時に使用するボリューム) の所有者ノードで稼働させます。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: wishes.disk_format
   states: preference
@@ -615,5 +616,5 @@
   label: {en: "Preferred format of virtual disks", ja: "希望する仮想ハード ディスクの形式"}
   title: {en: "Preference: format of virtual hard disks", ja: "希望: 仮想ハード ディスクの形式"}
   help:
-    en: "VHDX is the virtual hard disk format of Windows Server 2012 and later; VHD is the older one. A preference is followed if it is possible; any drawback is named."
+    en: "VHDX is the virtual hard disk format of Windows Server 2012 and later; VHD is the older one. A preference is followed where possible, with any drawback noted."
     ja: "VHDX は、Windows Server 2012 以降の仮想ハード ディスクの形式です。それより前の形式は VHD です。希望した構成は、実現できる限り採用し、懸念点があれば示します。"

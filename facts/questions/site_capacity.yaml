@@ -4,7 +4,7 @@
   kind: count
   least: 1
   most: 2048
-  words: &not_stated {not-stated: {en: Not stated, ja: 記入なし}}
+  words: &not_stated {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   label: {en: "Physical cores of a host", ja: "ホスト 1 台の物理コア数"}
   title: {en: "How many physical processor cores does each host have?", ja: "各ホストの物理プロセッサ コアは何個ですか"}
@@ -24,7 +24,7 @@
   label: {en: "Disk space for VMs", ja: "仮想マシン用のディスク容量"}
   title: {en: "What is the total size of the volumes for VMs, in GB or with the unit TB?", ja: "仮想マシンを置くボリュームの容量は、合計で何 GB (単位を付ければ TB も可) ですか"}
   help:
-    en: "Enter TB as on a data sheet, such as 40 TB, or the GB that Windows shows. It is compared with the space for virtual disks, checkpoints and the logs of Hyper-V Replica. For Storage Spaces Direct (S2D), it is calculated from the drives, unless you state smaller volumes of an existing pool."
+    en: "Enter TB as on a data sheet, such as 40 TB, or the GB that Windows shows. It is compared with the space for virtual disks, checkpoints and the logs of Hyper-V Replica. For Storage Spaces Direct (S2D), it is calculated from the drives, unless you specify smaller volumes of an existing pool."
     ja: "カタログに記載の TB (例: 40 TB)、または Windows に表示される GB で入力します。仮想マシンのディスク、チェックポイント、Hyper-V レプリカのログに必要な容量と比べます。記憶域スペース ダイレクト (S2D) の場合は、ドライブの容量から計算します。既設のプールでボリュームの容量を記入した場合は、小さいほうを使用します。"
 - id: volume_reserve_percent
   states: requirement
@@ -38,7 +38,7 @@
   title: {en: "What percentage of the volumes is kept free for checkpoints, logs and emergencies?", ja: "チェックポイントやログ、不測の事態に備えて、ボリュームの何 % を空けておきますか"}
   help:
     en: "Enter your own standard if you have one. If empty, the reserve is worked out from the data that changes per day."
-    ja: "社内基準がある場合に入力します。空欄の場合は、1 日のデータ変更量から必要な空き領域を計算します。"
+    ja: "自社の基準がある場合に入力します。空欄の場合は、1 日のデータ変更量から必要な空き領域を計算します。"
 - id: growth_percent
   states: requirement
   kind: count
@@ -62,7 +62,7 @@
   label: {en: "Data changed per day (%)", ja: "1 日のデータ変更率 (%)"}
   title: {en: "What percentage of the disk space of the VMs changes per day?", ja: "仮想マシンのディスク容量のうち、1 日に変更されるのは何 % ですか"}
   help:
-    en: "It decides the bandwidth that copies to another site need. The size of a daily incremental backup is a lower bound. A figure in GB for a workload takes precedence. If empty, a range is used."
+    en: "It decides the bandwidth that replication to another site needs. The size of a daily incremental backup is a lower bound. A figure in GB for a workload takes precedence. If empty, a range is used."
     ja: "別のサイトへの複製に必要な帯域幅が決まります。日次の増分バックアップのサイズが、下限の目安になります。ワークロードに GB 単位の変更量を入力した場合は、そちらを優先します。空欄の場合は、一般的な範囲を仮定して計算します。"
 - id: host_sockets
   states: servers
@@ -111,7 +111,7 @@
   label: {en: "Cores of the hosts that are replaced", ja: "移行元ホストの合計コア数"}
   title: {en: "How many physical cores do the hosts that are replaced have together?", ja: "移行元のホストの物理コアは、合計で何個ですか"}
   help:
-    en: "An inventory with hosts answers this. It is shown beside the new hosts, and sizes nothing."
+    en: "An inventory with hosts answers this. It is shown beside the new hosts, and not used for sizing."
     ja: "ホストの情報を含む一覧を取り込むと、自動で入力されます。新しいホストとの比較に表示するだけで、サイジングには使用しません。"
 - id: old_hosts.busy_cores
   states: site
@@ -133,17 +133,18 @@
   most: 64
   words: *not_stated
   default: not-stated
-  label: {en: "Most hosts in one cluster", ja: "1 クラスターの最大ホスト数"}
+  label: {en: "Maximum hosts per cluster", ja: "1 クラスターの最大ホスト数"}
   title: {en: "Above how many hosts is a cluster split?", ja: "ホストが何台を超えたらクラスターを分割しますか"}
+  former_names: ["Most hosts in one cluster"]
   help:
-    en: "If empty, proposed clusters have up to 16 hosts, and a number of hosts that you state is one cluster. Raise it to merge clusters, lower it to split them."
+    en: "If empty, proposed clusters have up to 16 hosts, and a number of hosts that you specify is one cluster. Raise it to merge clusters, lower it to split them."
     ja: "空欄の場合、提案するクラスターは 16 台までとし、ホスト数を指定したサイトは 1 クラスターとします。クラスターを統合するには大きく、分割するには小さくします。"
 - id: clusters.by_source
   states: preference
   kind: word
   unknown: false
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     boundaries: {en: Keep security and database clusters apart, ja: セキュリティ用とデータベース用のみ分ける}
     all: {en: Keep all apart, ja: すべて分ける}
     merge: {en: Merge all, ja: すべて統合する}
@@ -158,7 +159,7 @@
   kind: word
   unknown: false
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     separate: {en: A dedicated cluster, ja: 専用クラスターに配置する}
     shared: {en: With the other VMs, ja: ほかの仮想マシンと同居させる}
   formerly: {shared: [With the other machines]}

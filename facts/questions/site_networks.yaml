@@ -17,7 +17,7 @@
   kind: word
   change: purchase
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     below-10: {en: Less than 10 Gbps, ja: 10 Gbps 未満}
     from-10: {en: 10 Gbps or more, ja: 10 Gbps 以上}
     from-25: {en: 25 Gbps or more, ja: 25 Gbps 以上}
@@ -38,7 +38,7 @@
   kind: count
   least: 1
   most: 2
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when:
     shared_storage.fc-san: ["no"]
@@ -86,7 +86,7 @@
   label: {en: "Preferred network design", ja: "希望するネットワークの構成方式"}
   title: {en: "Preference: network design", ja: "希望: ネットワークの構成方式"}
   help:
-    en: "In a converged network, all traffic except iSCSI shares the adapters of the host through one virtual switch. Storage and cluster traffic can also have two dedicated ports, which is usual with Storage Spaces Direct. A preference is followed if it is possible; any drawback is named."
+    en: "In a converged network, all traffic except iSCSI shares the adapters of the host through one virtual switch. Storage and cluster traffic can also have two dedicated ports, which is usual with Storage Spaces Direct. A preference is followed where possible, with any drawback noted."
     ja: "コンバージド ネットワークでは、iSCSI を除くすべての通信が、1 つの仮想スイッチを介してホストの NIC を共用します。ストレージとクラスターの通信を専用の 2 ポートに分ける構成もあり、記憶域スペース ダイレクトではこれが一般的です。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: live_migration.rdma
   states: network

@@ -16,13 +16,13 @@
   unit: Mbps
   least: 1
   most: 999999
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {offsite.azure: ["yes"]}
   label: {en: "Bandwidth to Azure (Mbps)", ja: "Azure への帯域幅 (Mbps)"}
   title: {en: "How much upload bandwidth can replication to Azure use, in Mbps?", ja: "Azure へのレプリケーションに使用できる上りの帯域幅は何 Mbps ですか"}
   help:
-    en: "Leave out what other traffic needs. On a line that falls behind, more data is lost."
+    en: "Leave out what other traffic needs. If replication falls behind, more data is lost."
     ja: "ほかの通信に必要な分を除いた値を入力します。転送が変更量に追いつかないと、失われるデータが増えます。"
 - id: offsite.backup
   states: backup
@@ -41,7 +41,7 @@
   unit: h
   least: 1
   most: 8760
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {offsite.backup: ["yes"]}
   label: {en: "Age of the off-site backup (hours)", ja: "遠隔地バックアップの最大経過時間 (時間)"}
@@ -55,27 +55,27 @@
   unit: MB/s
   least: 1
   most: 999999
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {offsite.backup: ["yes"]}
   label: {en: "Restore throughput (MB/s)", ja: "復元のスループット (MB/s)"}
   title: {en: "How many megabytes a second can be restored?", ja: "1 秒あたり何 MB を復元できますか"}
   help:
     en: "The slowest of backup storage, network and target, best taken from a test. 1 Gbps carries at most 125 MB/s."
-    ja: "バックアップの保管先、ネットワーク、復元先のうち、最も遅い値を入力します。できれば実測値を使用してください。1 Gbps の回線では最大 125 MB/s です。"
+    ja: "バックアップの保存先、ネットワーク、復元先のうち、最も遅い値を入力します。できれば実測値を使用してください。1 Gbps の回線では最大 125 MB/s です。"
 - id: offsite.lead_hours
   states: backup
   kind: count
   unit: h
   least: 1
   most: 8760
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {offsite.backup: ["yes"]}
   label: {en: "Time until the restore starts (hours)", ja: "復元開始までの時間 (時間)"}
   title: {en: "How many hours after a disaster are replacement hosts and the backup ready?", ja: "被災してから、代替のホストとバックアップがそろうまでに何時間かかりますか"}
   help:
-    en: "1 if hosts stand ready beside the backup. Delivery of new servers can take weeks. These hosts are not part of the design."
+    en: "1 if hosts are ready beside the backup. Delivery of new servers can take weeks. These hosts are not part of the design."
     ja: "バックアップの保管場所にホストを用意してある場合は 1 です。サーバーを新たに調達する場合は、数週間かかることがあります。代替のホストは、この設計には含まれません。"
 - id: offsite.new_store
   states: backup
@@ -83,25 +83,25 @@
   rare: true
   unknown: false
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     second-site: {en: At another site of the design, ja: この設計の別のサイト}
     third-place: {en: At a third location or in the cloud, ja: 第 3 の拠点またはクラウド}
     none: {en: None is ordered, ja: 調達しない}
   default: not-stated
-  label: {en: "New storage for the backup copy", ja: "バックアップのコピーの新規保管先"}
-  title: {en: "Where is new storage for a copy of the backups placed?", ja: "バックアップのコピーの保管先を、どこに新設しますか"}
+  label: {en: "New storage for the backup copy", ja: "バックアップのコピーの新規保存先"}
+  title: {en: "Where is new storage for a copy of the backups placed?", ja: "バックアップのコピーの保存先を、どこに新設しますか"}
   help:
-    en: "If empty, it is proposed for a planned site that has an off-site backup, or a new backup store and a second site, or that would lose production data in a disaster. Answering no to the off-site backup rules it out."
-    ja: "空欄の場合、計画中のサイトでは、遠隔地バックアップを使用するとき、バックアップ保管先を新設し別のサイトもあるとき、または被災すると本番データが失われるときに提案します。遠隔地バックアップが「いいえ」の場合は調達しません。"
+    en: "If empty, it is proposed for a planned site that has an off-site backup, or a new backup repository and a second site, or that would lose production data in a disaster. Answering no to the off-site backup rules it out."
+    ja: "空欄の場合、計画中のサイトでは、遠隔地バックアップを使用するとき、バックアップ保存先を新設し別のサイトもあるとき、または被災すると本番データが失われるときに提案します。遠隔地バックアップが「いいえ」の場合は調達しません。"
 - id: offsite.new_line
   states: line
   kind: word
   rare: true
   unknown: false
-  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}, not-stated: {en: Not stated, ja: 記入なし}}
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}, not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
-  label: {en: "New line to Azure", ja: "Azure への回線の新設"}
-  title: {en: "Is the bandwidth that replication to Azure needs to be ordered?", ja: "Azure へのレプリケーションに必要な帯域を、新たに調達しますか"}
+  label: {en: "New WAN link to Azure", ja: "Azure への回線の新設"}
+  title: {en: "Should bandwidth for replication to Azure be ordered?", ja: "Azure へのレプリケーションに必要な帯域を、新たに調達しますか"}
   help:
-    en: "This matters only while the bandwidth to Azure is not stated. If empty, it is proposed for a planned site."
-    ja: "Azure への帯域幅の記入がない場合にだけ使用します。空欄の場合、計画中のサイトでは調達を提案します。"
+    en: "Applies only if you give no bandwidth to Azure. If empty, it is proposed for a planned site."
+    ja: "Azure への帯域幅が未指定の場合にだけ使用します。空欄の場合、計画中のサイトでは調達を提案します。"

@@ -4,15 +4,15 @@
   kind: word
   unknown: false
   words: &words
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     "yes": {en: "Yes", ja: はい}
     "no": {en: "No", ja: いいえ}
   default: not-stated
   label: {en: "Existing servers", ja: "既存のサーバー"}
   title: {en: "Will existing servers be used?", ja: "既存のサーバーを使用しますか"}
   help:
-    en: "Existing hosts and their network adapters are not ordered. If empty, yes for a site in operation and no for a planned one."
-    ja: "既存のホストとその NIC は、調達品一覧に含めません。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "Existing hosts and their network adapters are not ordered. If empty, yes for an existing site and no for a planned one."
+    ja: "既存のホストとその NIC は、調達品一覧に含めません。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.storage
   states: storage
   kind: word
@@ -22,8 +22,8 @@
   label: {en: "Existing storage", ja: "既存のストレージ"}
   title: {en: "Will existing storage be used?", ja: "既存のストレージを使用しますか"}
   help:
-    en: "An existing storage system and its Fibre Channel switches are not ordered. If empty, yes for a site in operation and no for a planned one."
-    ja: "既存のストレージ装置とその FC スイッチは、調達品一覧に含めません。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "An existing storage system and its Fibre Channel switches are not ordered. If empty, yes for an existing site and no for a planned one."
+    ja: "既存のストレージ装置とその FC スイッチは、調達品一覧に含めません。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.second_storage
   states: storage
   kind: word
@@ -33,7 +33,7 @@
   label: {en: "Existing storage in the second building", ja: "2 棟目の既存ストレージ"}
   title: {en: "Does the second building have a storage system too?", ja: "2 棟目の建物にも、既存のストレージ装置がありますか"}
   help:
-    en: "Existing storage is one device in the first building. Its mirror and the Fibre Channel switches of the second building are ordered unless you answer yes. If empty, yes only for a site that is in operation in both buildings."
+    en: "Existing storage is one device in the first building. Its mirror and the Fibre Channel switches of the second building are ordered unless you answer yes. If empty, yes only for an existing site in both buildings."
     ja: "既存のストレージは、1 棟目にある 1 台として扱います。「はい」でなければ、複製先の装置と 2 棟目の FC スイッチを調達品一覧に含めます。空欄の場合、2 棟で稼働中のサイトに限り既存とします。"
 - id: existing.guest_storage
   states: storage
@@ -67,7 +67,7 @@
   label: {en: "Existing device for witness shares", ja: "クォーラム監視用の既存の機器"}
   title: {en: "Will an existing server or NAS hold the witness shares?", ja: "クォーラム監視用の共有を、既存のサーバーや NAS に置きますか"}
   help:
-    en: "If empty, a planned site orders one, unless the location of the share is stated or the server of a domain controller can hold it."
+    en: "If empty, a planned site orders one, unless the location of the share is specified or the server of a domain controller can hold it."
     ja: "空欄の場合、計画中のサイトでは機器を調達します。共有の置き場所を回答した場合と、ドメイン コントローラーのサーバーに置ける場合は、調達しません。"
 - id: existing.backup
   states: backup
@@ -75,11 +75,12 @@
   rare: true
   words: *words
   default: not-stated
-  label: {en: "Existing backup store", ja: "既存のバックアップ保管先"}
-  title: {en: "Will an existing backup store be used?", ja: "既存のバックアップ保管先を使用しますか"}
+  label: {en: "Existing backup repository", ja: "既存のバックアップ保存先"}
+  title: {en: "Will an existing backup repository be used?", ja: "既存のバックアップ保存先を使用しますか"}
+  former_names: ["Existing backup store", "既存のバックアップ保管先", "Will an existing backup store be used?", "既存のバックアップ保管先を使用しますか"]
   help:
-    en: "This matters only with a limit on the restore. A new store is ordered, and its open figures are proposed; those of an existing one are asked for. If empty, yes for a site in operation and no for a planned one."
-    ja: "復元の目標値がある場合にだけ使用します。新規の保管先は調達品一覧に含め、未記入の値を提案します。既存の保管先では、値の入力が必要です。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "Applies only with a restore RTO or RPO. A new repository is sized and ordered; for an existing one, enter its figures. If empty, yes for an existing site and no for a planned one."
+    ja: "復元の目標値がある場合にだけ使用します。新規の保存先は調達品一覧に含め、未記入の値を提案します。既存の保存先では、値の入力が必要です。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.replication
   kind: word
   states: copy
@@ -89,8 +90,8 @@
   label: {en: "Existing replication product", ja: "既存のレプリケーション製品"}
   title: {en: "Do you own the other vendor's product that replicates the VMs of this site?", ja: "このサイトの仮想マシンを複製する他社製品は、すでに保有していますか"}
   help:
-    en: "This matters only where another vendor's product makes the copies. An existing one is not ordered. If empty, it is ordered for a planned site; for a site in operation the order list asks."
-    ja: "他社製品で複製する場合にだけ使用します。保有する製品は、調達品一覧に含めません。空欄の場合、計画中のサイトでは調達し、稼働中のサイトでは調達品一覧で確認事項とします。"
+    en: "Applies only to another vendor's replication. An existing one is not ordered. If empty, it is ordered for a planned site; for an existing site the order list asks."
+    ja: "他社製品で複製する場合にだけ使用します。保有する製品は、調達品一覧に含めません。空欄の場合、計画中のサイトでは調達し、既設サイトでは調達品一覧で確認事項とします。"
 - id: existing.switches
   states: network
   kind: word
@@ -100,8 +101,8 @@
   label: {en: "Existing Ethernet switches", ja: "既存のイーサネット スイッチ"}
   title: {en: "Will existing Ethernet switches be used?", ja: "既存のイーサネット スイッチを使用しますか"}
   help:
-    en: "Existing switches are not ordered; they need enough free ports. If empty, yes for a site in operation and no for a planned one."
-    ja: "既存のスイッチは、調達品一覧に含めません。十分な空きポートが必要です。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "Existing switches are not ordered; they need enough free ports. If empty, yes for an existing site and no for a planned one."
+    ja: "既存のスイッチは、調達品一覧に含めません。十分な空きポートが必要です。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.windows_licences
   states: licences
   kind: word
@@ -111,8 +112,8 @@
   label: {en: "Existing Windows Server licences", ja: "既存の Windows Server ライセンス"}
   title: {en: "Will existing Windows Server licences be used?", ja: "既存の Windows Server ライセンスを使用しますか"}
   help:
-    en: "Existing licences are not ordered; the number needed is still shown. If empty, yes for a site in operation and no for a planned one."
-    ja: "保有するライセンスは調達品一覧に含めず、必要数だけを示します。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "Existing licences are not ordered; the number needed is still shown. If empty, yes for an existing site and no for a planned one."
+    ja: "保有するライセンスは調達品一覧に含めず、必要数だけを示します。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"
 - id: existing.sql_licences
   states: licences
   kind: word
@@ -122,5 +123,5 @@
   label: {en: "Existing SQL Server licences", ja: "既存の SQL Server ライセンス"}
   title: {en: "Will existing SQL Server licences be used?", ja: "既存の SQL Server ライセンスを使用しますか"}
   help:
-    en: "If so, only VMs that the design adds get new licences. If empty, yes for a site in operation and no for a planned one."
-    ja: "使用する場合は、設計で追加する仮想マシンの分だけを調達します。空欄の場合、稼働中のサイトでは既存、計画中のサイトでは新規とします。"
+    en: "If so, only VMs that the design adds get new licences. If empty, yes for an existing site and no for a planned one."
+    ja: "使用する場合は、設計で追加する仮想マシンの分だけを調達します。空欄の場合、既設サイトでは既存、計画中のサイトでは新規とします。"

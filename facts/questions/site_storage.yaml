@@ -78,7 +78,7 @@
   change: purchase
   least: 1
   most: 99
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: *s2d
   label: {en: "S2D: capacity drives of a host", ja: "S2D: ホスト 1 台の容量ドライブ数"}
@@ -93,7 +93,7 @@
   change: purchase
   least: 100
   most: 100000
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: *s2d
   label: {en: "S2D: size of a capacity drive (GB)", ja: "S2D: 容量ドライブのサイズ (GB)"}
@@ -120,5 +120,5 @@
   label: {en: "Preferred resiliency of S2D volumes", ja: "希望する S2D ボリュームの回復性"}
   title: {en: "Preference: resiliency of the S2D volumes for VMs", ja: "希望: 仮想マシンを置く S2D ボリュームの回復性"}
   help:
-    en: "Resiliency protects the data when a drive or host fails. Mirrors keep full copies on several hosts; parity needs less space but writes more slowly. A preference is followed if it is possible; any drawback is named."
+    en: "Resiliency protects the data when a drive or host fails. Mirrors keep full copies on several hosts; parity needs less space but writes more slowly. A preference is followed where possible, with any drawback noted."
     ja: "回復性は、ドライブやホストの障害からデータを保護する方式です。ミラーは、データのコピーを複数のホストに保持します。パリティは、必要な容量が少ない代わりに書き込みが遅くなります。希望した構成は、実現できる限り採用し、懸念点があれば示します。"

@@ -34,7 +34,7 @@
   label: {en: "Preferred file system of the CSVs", ja: "希望する CSV のファイル システム"}
   title: {en: "Preference: file system of the CSVs", ja: "希望: CSV のファイル システム"}
   help:
-    en: "A Cluster Shared Volume (CSV) is a volume that all nodes use at the same time. NTFS is the general-purpose file system of Windows Server, ReFS a newer one for large volumes. A preference is followed if it is possible; any drawback is named."
+    en: "A Cluster Shared Volume (CSV) is a volume that all nodes use at the same time. NTFS is the general-purpose file system of Windows Server, ReFS a newer one for large volumes. A preference is followed where possible, with any drawback noted."
     ja: "クラスター共有ボリューム (CSV) は、全ノードが同時に使用するボリュームです。NTFS は Windows Server の汎用ファイル システム、ReFS は大容量向けの新しいファイル システムです。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: volumes.deduplication
   states: storage

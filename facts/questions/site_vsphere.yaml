@@ -16,7 +16,7 @@
   kind: count
   least: 1
   most: 1000
-  words: &not_stated {not-stated: {en: Not stated, ja: 記入なし}}
+  words: &not_stated {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {vsphere.leaving: ["yes"]}
   label: {en: "vSphere hosts today", ja: "現在の vSphere ホスト数"}

@@ -102,7 +102,7 @@
   states: licences
   kind: word
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     enterprise: {en: Enterprise, ja: Enterprise}
     standard: {en: Standard, ja: Standard}
     web: {en: Web, ja: Web}
@@ -256,7 +256,7 @@
   change: settings
   least: 1
   most: 245760
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   label: {en: "Memory of each VM (GB)", ja: "仮想マシン 1 台のメモリ (GB)"}
   title: {en: "How much memory does each VM have, in GB?", ja: "仮想マシン 1 台のメモリは何 GB ですか"}

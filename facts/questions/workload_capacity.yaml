@@ -4,7 +4,7 @@
   kind: count
   least: 1
   most: 2048
-  words: &not_stated {not-stated: {en: Not stated, ja: 記入なし}}
+  words: &not_stated {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   label: {en: "Processors of each VM", ja: "仮想マシン 1 台のプロセッサ数"}
   title: {en: "How many virtual processors does each VM have?", ja: "仮想マシン 1 台の仮想プロセッサは何個ですか"}
@@ -76,7 +76,7 @@
   label: {en: "Measured outage, disaster (minutes)", ja: "災害時の停止時間の実測値 (分)"}
   title: {en: "In a drill, how many minutes was the system down after the site was lost?", ja: "災害対策訓練で、サイトの停止からサービスの再開まで何分かかりましたか"}
   help:
-    en: "From the loss of the site until users can work again, including the time to decide. It replaces the planning range. The workloads that it depends on keep their own times. Clear it when the kind of copy changes."
+    en: "From the loss of the site until users can work again, including the time to decide. It replaces the planning range. The workloads that it depends on keep their own times. Clear it when the replication method changes."
     ja: "切り替えの判断に要する時間を含めて、サイトの停止から業務の再開までを測定します。計画用の目安に代えて、この値で判定します。依存先のワークロードには、それぞれの時間を使用します。複製方式を変更したら、空欄に戻してください。"
 - id: cluster
   states: preference

@@ -43,8 +43,9 @@
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
   ask_when: *copied
-  label: {en: "Copy at a third site", ja: "3 つ目の拠点への複製"}
-  title: {en: "Is a further copy at a third site required?", ja: "さらに 3 つ目の拠点へレプリケートする必要がありますか"}
+  label: {en: "Replica at a third site", ja: "3 つ目の拠点への複製"}
+  title: {en: "Is a further replica at a third site required?", ja: "さらに 3 つ目の拠点へレプリケートする必要がありますか"}
+  former_names: ["Copy at a third site", "Is a further copy at a third site required?"]
   help:
     en: "With extended replication, the replica server replicates to a further host. This covers a disaster that affects both sites."
     ja: "拡張レプリケーションでは、レプリカ サーバーから、さらに別のホストへレプリケートします。両方のサイトに及ぶ災害に備える機能です。"
@@ -54,7 +55,7 @@
   rare: true
   change: settings
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     within: {en: Within the limits, ja: 制限の範囲内}
     too-many: {en: More than 16 data disks, ja: データ ディスクが 17 台以上}
     too-large: {en: A disk that is too large, ja: 上限を超えるサイズのディスクがある}

@@ -5,7 +5,7 @@
   rare: true
   unknown: false
   words:
-    not-stated: {en: Not stated, ja: 記入なし}
+    not-stated: {en: Not specified, ja: 未指定}
     to-confirm: {en: To be confirmed, ja: 要確認}
     "yes": {en: "Yes", ja: はい}
     "no": {en: "No", ja: いいえ}
@@ -13,8 +13,8 @@
   label: {en: "VMs share the load", ja: "仮想マシン間の負荷の分担"}
   title: {en: "Do the VMs that look like a pair share the load?", ja: "ペアと見られる仮想マシンは、負荷を分担していますか"}
   help:
-    en: "An import asks this about VMs that are alike but for their number. They are kept on different hosts until the answer is no. One takes over from the other only with a deployment of several servers, or if they are stateless."
-    ja: "インベントリに番号だけが異なる仮想マシンがある場合に確認します。「いいえ」と回答するまでは、別々のホストに配置します。障害時の引き継ぎを見込むのは、導入構成が複数サーバーの場合か、ステートレスの場合に限られます。"
+    en: "An import asks this about VMs that are named alike except for a number. They are kept on different hosts until the answer is no. They fail over to each other only with a deployment of several servers, or if they are stateless."
+    ja: "インベントリに番号だけが異なる仮想マシンがある場合に確認します。「いいえ」と回答するまでは、別々のホストに配置します。障害時のフェールオーバーを見込むのは、導入構成が複数サーバーの場合か、ステートレスの場合に限られます。"
 - id: farm.addresses
   states: workload
   kind: word

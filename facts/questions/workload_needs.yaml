@@ -42,8 +42,9 @@
   change: requirement
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "no"
-  label: {en: "Runs on when the site is cut off", ja: "回線障害 (サイトの孤立) への備え"}
-  title: {en: "Must the system keep running while the WAN line of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
+  label: {en: "Survives a WAN link failure", ja: "回線障害 (サイトの孤立) への備え"}
+  title: {en: "Must the system keep running while the WAN link of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
+  former_names: ["Runs on when the site is cut off", "Must the system keep running while the WAN line of its site is down?"]
   help:
     en: "The site is isolated: it is offline from all other sites and from the internet, as a branch or plant can be. Its users go on working there, so the domain controller, the witness and all that the workload depends on have to be at the site."
     ja: "回線断により、支店や工場などの拠点が他のサイトとインターネットから孤立し、オフラインになる事態です。その拠点で業務を続けるには、ドメイン コントローラー、クォーラム監視、依存先のシステムが拠点内に必要です。"
@@ -71,7 +72,7 @@
   label: {en: "Preferred monitoring by the host cluster", ja: "希望するホスト クラスターによる監視"}
   title: {en: "Preference: monitoring of the VM by the host cluster", ja: "希望: ホスト クラスターによる仮想マシンの監視"}
   help:
-    en: "The heartbeat shows the host cluster whether the guest OS responds; it can also monitor services inside the guest. In vSphere, this is VM Monitoring. A preference is followed if it is possible; any drawback is named."
+    en: "The heartbeat shows the host cluster whether the guest OS responds; it can also monitor services inside the guest. In vSphere, this is VM Monitoring. A preference is followed where possible, with any drawback noted."
     ja: "ホスト クラスターは、ハートビートでゲスト OS の応答を確認します。ゲスト内のサービスも監視できます。vSphere の「仮想マシンの監視」(VM Monitoring) にあたります。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
 - id: monitoring.trust
   states: workload
@@ -126,8 +127,9 @@
   kind: duration
   change: requirement
   default: any
-  label: {en: "Tolerated data loss (RPO)", ja: "目標復旧時点 (RPO)"}
+  label: {en: "Data loss (RPO)", ja: "目標復旧時点 (RPO)"}
   title: {en: "How much data may be lost when a host fails?", ja: "ホストの障害時に、どれだけのデータ損失を許容できますか"}
+  former_names: ["Tolerated data loss (RPO)"]
   help:
     en: "The recovery point objective (RPO): how much of the latest data may be missing after a recovery, here within the site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時点 (RPO) です。サイト内の障害からの復旧時に、どれだけ前の時点のデータに戻ってもよいかを、時間で入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -136,8 +138,9 @@
   kind: duration
   change: requirement
   default: any
-  label: {en: "Tolerated outage (RTO)", ja: "目標復旧時間 (RTO)"}
+  label: {en: "Downtime (RTO)", ja: "目標復旧時間 (RTO)"}
   title: {en: "How long may the system be down after a failure at the site?", ja: "サイト内の障害時に、どれだけの停止時間を許容できますか"}
+  former_names: ["Tolerated outage (RTO)"]
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here after a failure within the site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時間 (RTO) です。サイト内の障害でサービスが停止してから、再開するまでの許容時間を入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -147,8 +150,9 @@
   change: requirement
   default: any
   ask_when: {survive.site: ["yes"]}
-  label: {en: "Tolerated data loss in a disaster (RPO)", ja: "災害時の目標復旧時点 (RPO)"}
+  label: {en: "Disaster RPO", ja: "災害時の目標復旧時点 (RPO)"}
   title: {en: "How much data may be lost when the site is lost?", ja: "サイト全体の停止時に、どれだけのデータ損失を許容できますか"}
+  former_names: ["Tolerated data loss in a disaster (RPO)"]
   help:
     en: "The recovery point objective (RPO): how much of the latest data may be missing after a recovery, here at another site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時点 (RPO) です。災害後に別のサイトで復旧するとき、どれだけ前の時点のデータに戻ってもよいかを、時間で入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -158,8 +162,9 @@
   change: requirement
   default: any
   ask_when: {survive.site: ["yes"]}
-  label: {en: "Tolerated outage in a disaster (RTO)", ja: "災害時の目標復旧時間 (RTO)"}
+  label: {en: "Disaster RTO", ja: "災害時の目標復旧時間 (RTO)"}
   title: {en: "How long may the system be down after the site is lost?", ja: "サイト全体の停止時に、どれだけの停止時間を許容できますか"}
+  former_names: ["Tolerated outage in a disaster (RTO)"]
   help:
     en: "The recovery time objective (RTO): how long the service may be down, here until it runs at another site. For example 0, 30 s, 5 min, 4 h, 1 d, or any (no limit)."
     ja: "目標復旧時間 (RTO) です。災害でサービスが停止してから、別のサイトで再開するまでの許容時間を入力します。入力例: 0、30 s、5 min、4 h、1 d、any (制限なし)。"
@@ -169,11 +174,12 @@
   change: settings
   words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
   default: "yes"
-  label: {en: "Copy on another host", ja: "別ホストへの複製"}
-  title: {en: "Can a copy be kept on another host of the same site?", ja: "同じサイトの別ホストに、複製を置けますか"}
+  label: {en: "Replica on another host", ja: "別ホストへの複製"}
+  title: {en: "Can a replica be kept on another host of the same site?", ja: "同じサイトの別ホストに、複製を置けますか"}
+  former_names: ["Copy on another host", "Can a copy be kept on another host of the same site?"]
   help:
-    en: "A copy of the VM or of its data that can take over. It is needed if no cluster can cover a host failure."
-    ja: "障害時に切り替えて使用する、仮想マシンまたはデータのコピーです。クラスターでホストの障害に備えられない場合に必要です。"
+    en: "A replica of the VM or its data to fail over to. It is needed if no cluster can cover a host failure."
+    ja: "障害時に切り替えて使用する、仮想マシンまたはデータのレプリカです。クラスターでホストの障害に備えられない場合に必要です。"
 - id: second_copy.site
   states: copy
   kind: site
@@ -181,8 +187,9 @@
   unknown: false
   words: {none: {en: No other site, ja: なし}}
   default: none
-  label: {en: "Site for a copy", ja: "複製先のサイト"}
-  title: {en: "At which other site can a copy be kept?", ja: "複製を置く別のサイトはどこですか"}
+  label: {en: "Replica site", ja: "複製先のサイト"}
+  title: {en: "Which other site can hold a replica?", ja: "複製を置く別のサイトはどこですか"}
+  former_names: ["Site for a copy", "At which other site can a copy be kept?"]
   help:
-    en: "A copy of the VM or of its data that can take over. To survive the loss of the site, it must be at another one."
-    ja: "障害時に切り替えて使用する、仮想マシンまたはデータのコピーです。サイト全体の停止に備えるには、別のサイトに置く必要があります。"
+    en: "A replica of the VM or its data to fail over to. To survive the loss of the site, it must be at another one."
+    ja: "障害時に切り替えて使用する、仮想マシンまたはデータのレプリカです。サイト全体の停止に備えるには、別のサイトに置く必要があります。"

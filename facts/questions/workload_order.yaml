@@ -5,7 +5,7 @@
   unknown: false
   least: 1
   most: 8
-  words: {not-stated: {en: Not stated, ja: 記入なし}}
+  words: {not-stated: {en: Not specified, ja: 未指定}}
   default: not-stated
   ask_when: {product: [sql-server]}
   label: {en: "Readable secondaries", ja: "読み取りに使用するセカンダリの数"}

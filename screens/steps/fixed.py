@@ -1,4 +1,4 @@
-"""Step 4: what is already decided about hosts and storage; the rest is proposed."""
+"""Step 4: what is already decided about hosts, storage and guests; the rest is proposed."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from screens.questionnaire.widgets import Style, set_widget_value_unless_refused
 from screens.session import selection, state
 from screens.session.design_edits import Place, todays_answers_at, with_answers_at_place
 from screens.session.growth_edits import GROWTH
-from screens.steps import growth, host_models, other_vendors, owned
+from screens.steps import growth, guest_clusters, host_models, other_vendors, owned
 from screens.steps.fields import (
     ADVISED,
     show_applicable_fields_in_grid,
@@ -57,6 +57,7 @@ def show_hosts_and_storage_step() -> None:
         st.markdown(f"### {ui_text('screens.fixed.owned')}", anchors=False)
         owned.show_ownership_picker(place)
         plans.show_all_planned_changes()
+    guest_clusters.show_guest_cluster_picker(place)
     with show_lazy_expander(ui_text("screens.models"), "fixed-models") as models:
         if models.open:
             host_models.show_host_catalogue_upload()

@@ -9,8 +9,9 @@ import streamlit as st
 
 from facts.design import Design, Entity
 from facts.design_builder import MAX_SITES
-from facts.question_bank import UNKNOWN, Value, by_id
+from facts.question_bank import NOT_STATED, PROPOSE, UNKNOWN, Value, by_id
 from knowledge.estate.blueprint.model import BUILDING_NAMES, DAILY_CHANGE
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.open_points import TWO_PLACES
 from screens.common.summary_text import short_escaped_name_list
 from screens.questionnaire.questionnaire import show_place_selector
@@ -24,6 +25,7 @@ from screens.session.design_edits import (
     name_numbered_if_taken,
     places_of_kind,
     todays_answers_at,
+    unanswered_required_questions,
     with_answers_at_place,
     workload_names_at_site,
 )
@@ -47,9 +49,10 @@ from screens.streamlit_support.controlled import (
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
 from screens.streamlit_support.language import current_language, ui_text
 
+_OFFSITE_BACKUP = "offsite.backup"
 _OFFSITE = {
     "offsite.azure": ("offsite.azure_mbps",),
-    "offsite.backup": ("offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
+    _OFFSITE_BACKUP: ("offsite.backup_hours", "offsite.restore_mb_s", "offsite.lead_hours"),
 }
 _MAX_CARDS = 2
 """With more sites, one is shown at a time."""
@@ -120,7 +123,19 @@ def _show_azure_and_offsite_backup_fields(design: Design, place: Place) -> None:
             show_controlled_widget(
                 st.checkbox, label, key, checked, partial(_commit_yes_or_no_answer, place, question)
             )
+            if question == _OFFSITE_BACKUP and not checked:
+                _show_note_on_new_offsite_backup(design, place)
             show_applicable_fields_in_grid(place, figures, 1, PLAIN)
+
+
+def _show_note_on_new_offsite_backup(design: Design, place: Place) -> None:
+    """Say that the design has an off-site backup, proposed or chosen, if it has one."""
+    if unanswered_required_questions(design):
+        return
+    if blueprint_of(state.advice_for_questions()).sites[place.names[0]].backup.offsite:
+        store = design.site(*place.names).answers.get("offsite.new_store", NOT_STATED)
+        origin = "proposed" if store in (NOT_STATED, PROPOSE) else "chosen"
+        st.markdown(in_small_letters(ui_text(f"screens.offsite.{origin}")))
 
 
 def _show_site_card(design: Design, place: Place) -> None:

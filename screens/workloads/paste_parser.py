@@ -236,7 +236,11 @@ def column_ids_by_heading_spelling() -> Mapping[str, str]:
         for language in LANGUAGES:
             texts = [column, column_heading(column, language), *also.get(language, "").split("|")]
             if question is not None:
-                texts += [question.label[language], question.title[language]]
+                texts += [
+                    question.label[language],
+                    question.title[language],
+                    *question.former_names,
+                ]
             for text in filter(None, texts):
                 if known.setdefault(normalise_for_comparison(text), column) != column:
                     raise ValueError(

@@ -12,7 +12,7 @@ from documents.handover.build.parameters import Key
 from documents.handover.workbooks.filled_workbook import Position, Sheet
 from documents.handover.workbooks.spreadsheet import COLUMN_KEY, KEYS
 from facts.visible_text import normalise_for_comparison
-from knowledge.text.former_terms import replace_machine_with_vm
+from knowledge.text.former_terms import current_spellings
 
 _SITE_NUMBER = re.compile(r"(?<=HV|DR)\d+(?=-\d\d)")
 _MAX_CANDIDATES = 20
@@ -114,8 +114,7 @@ def positions_of_edited_cells(table: KeyedTable, originals: Sequence[Sheet]) -> 
             for column, text in cells.items():
                 label = headings.get(column, "")
                 expected = [nearest[label]] if label in nearest else renamed
-                unchanged = text in expected or replace_machine_with_vm(text) in expected
-                if not unchanged and column != table.key_column:
+                if current_spellings(text).isdisjoint(expected) and column != table.key_column:
                     yield row, column
 
 

@@ -14,7 +14,7 @@
 
 - id: controllers-replicate-within-their-domain
   en: >-
-    A domain controller holds a full copy of its own domain only, so a controller of another domain cannot replace it.
+    A domain controller holds a full copy of its own domain only, so a domain controller of another domain cannot replace it.
   ja: ドメイン コントローラーが完全な複製を保持するのは、自身のドメインだけである。別のドメインのドメイン コントローラーでは代替できない。
   sources:
     - {id: directory-partitions, section: Domain Partition}

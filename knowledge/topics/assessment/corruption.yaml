@@ -65,9 +65,9 @@
 
 - id: new-backup-store-follows-the-limits
   en: >-
-    A new backup store is specified from the limits. It takes a backup at least every 24 hours, and restores 25 % faster than needed, in steps of 10 MB/s and at 50 MB/s or more.
+    A new backup repository is sized from the recovery targets. It takes a backup at least every 24 hours, and restores 25 % faster than needed, in steps of 10 MB/s and at 50 MB/s or more.
   ja: >-
-    新規のバックアップ保管先の仕様は、目標値から決める。バックアップの間隔は 24 時間以内とし、復元速度は必要な値に 25% を加えて 10 MB/s 単位に切り上げ、50 MB/s 以上とする。
+    新規のバックアップ保存先の仕様は、目標値から決める。バックアップの間隔は 24 時間以内とし、復元速度は必要な値に 25% を加えて 10 MB/s 単位に切り上げ、50 MB/s 以上とする。
   sources:
     - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
   strength: recommended
@@ -95,9 +95,9 @@
 
 - id: backup-store-ports-follow-its-throughput
   en: >-
-    A backup store gets 2 ports, of 1 Gbps up to 100 MB/s, of 10 Gbps up to 1000 MB/s, and of 25 Gbps beyond, for the restore or the daily backups. A faster restore has to be shown by a test, and traffic beyond the ports of the hosts is not counted on.
+    A backup repository gets 2 ports, of 1 Gbps up to 100 MB/s, of 10 Gbps up to 1000 MB/s, and of 25 Gbps beyond, for the restore or the daily backups. A faster restore has to be shown by a test, and traffic beyond the ports of the hosts is not counted on.
   ja: >-
-    バックアップ保管先のポートは 2 個とし、100 MB/s までは 1 Gbps、1000 MB/s までは 10 Gbps、それを超える場合は 25 Gbps とする。速度は、復元と日々のバックアップのうち大きい方で決める。これより速い復元は試験で確認する必要があり、ホストのポートの速度を超える転送は見込まない。
+    バックアップ保存先のポートは 2 個とし、100 MB/s までは 1 Gbps、1000 MB/s までは 10 Gbps、それを超える場合は 25 Gbps とする。速度は、復元と日々のバックアップのうち大きい方で決める。これより速い復元は試験で確認する必要があり、ホストのポートの速度を超える転送は見込まない。
   sources:
     - {id: ransomware-backup-plan, section: "Steps to take before an attack"}
   strength: recommended
@@ -110,9 +110,9 @@
 
 - id: backup-store-size
   en: >-
-    A backup store holds 225 % of the data for one full backup and its merging, and the changes of the days kept and of 7 more. The sum is compressed 2 to 1, and 20 % stay free.
+    A backup repository holds 225 % of the data for one full backup and its merging, and the changes of the days kept and of 7 more. The sum is compressed 2 to 1, and 20 % stay free.
   ja: >-
-    バックアップ保管先には、フル バックアップ 1 世代とその統合用にデータ量の 225%、および保持日数に 7 日を加えた期間の変更量を見込む。合計は 2 分の 1 に圧縮されるものとし、20% の空きを確保する。
+    バックアップ保存先には、フル バックアップ 1 世代とその統合用にデータ量の 225%、および保持日数に 7 日を加えた期間の変更量を見込む。合計は 2 分の 1 に圧縮されるものとし、20% の空きを確保する。
   sources:
     - {id: veeam-repository-storage, section: "Estimating repository capacity"}
     - {id: veeam-repository-sizing, section: "Estimating Repository Capacity"}
@@ -126,9 +126,9 @@
 
 - id: backup-store-daily-change
   en: >-
-    Unless it is measured, a backup store is sized for a daily change of 5 %, and of 10 % for databases.
+    Unless it is measured, a backup repository is sized for a daily change of 5 %, and of 10 % for databases.
   ja: >-
-    実測値がない場合、バックアップ保管先の容量は、1 日の変更量を 5%、データベースでは 10% として見積もる。
+    実測値がない場合、バックアップ保存先の容量は、1 日の変更量を 5%、データベースでは 10% として見積もる。
   sources:
     - {id: veeam-repository-storage, section: "Estimating repository capacity"}
   strength: recommended
@@ -149,7 +149,7 @@
   strength: recommended
   certainty: judgement
   reasoning:
-    en: Old states are rarely needed to the day, and daily backups for years would multiply the store.
+    en: Old states are rarely needed to the day, and daily backups for years would multiply the repository's size.
     ja: 古い時点を日単位で必要とすることは少なく、日次の世代を何年も保持すると容量が大きく増えるためである。
   values: {usual_days: 30, daily_days: 35}
   checked: 2026-12-29
@@ -198,7 +198,7 @@
 
 - id: oracle-log-backups-need-archivelog
   en: >-
-    Oracle Database keeps its redo logs for a backup only in ARCHIVELOG mode. As a cure we name 15 minutes, and at least 5.
+    Oracle Database keeps its redo logs for a backup only in ARCHIVELOG mode. As a fix we propose 15 minutes, and at least 5.
   ja: >-
     Oracle Database の REDO ログをバックアップするには、ARCHIVELOG モードが必要である。対策として示す間隔は 15 分を標準とし、最短で 5 分とする。
   sources:
@@ -214,7 +214,7 @@
 
 - id: exchange-logs-are-backed-up-less-often
   en: >-
-    The logs of Exchange are counted on every 16 minutes at the most often. As a cure we name 30 minutes.
+    The logs of Exchange are counted on every 16 minutes at the most often. As a fix we propose 30 minutes.
   ja: >-
     Exchange のログ バックアップの間隔は、最短で 16 分とする。対策として示す間隔は、30 分を標準とする。
   sources:

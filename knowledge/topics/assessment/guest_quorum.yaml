@@ -65,8 +65,9 @@
   checked: 2026-12-25
 - id: dag-has-a-witness-server
   en: >-
-    A DAG has up to 16 members and a witness server: a Windows server in the same forest that is no member. The
-    witness votes when the number of members is even. For automatic failover between two sites it stands at a third.
+    A DAG has up to 16 members and a witness server: a Windows server in the same forest that is no
+    member. The witness votes when the number of members is even. For automatic failover between two
+    sites it is at a third.
   ja: DAG は、最大 16 台のメンバーとミラーリング監視サーバー (同じフォレストにある、メンバー以外の Windows サーバー) で構成する。ミラーリング監視サーバーはメンバーが偶数台のときに票を持つ。2 サイト間で自動的に切り替えるには、第 3 の拠点に置く。
   sources:
     - {id: manage-dags, section: DAG witness server and witness directory}

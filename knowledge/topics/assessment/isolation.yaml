@@ -13,8 +13,8 @@
 
 - id: isolated-site-keeps-only-its-own-votes
   en: >-
-    A site that is cut off keeps only the votes that stand there. A cloud witness or a share at another site is lost
-    with the line, and a cluster of two nodes may then stop when one of them fails.
+    A site that is cut off keeps only the votes located there. A cloud witness or a share at another
+    site is lost with the WAN link, and a cluster of two nodes may then stop when one of them fails.
   ja: >-
     孤立したサイトに残るのは、サイト内の票だけである。クラウド監視や別のサイトの共有は回線とともに使えなくなるため、2 ノードのクラスターは、さらに 1 台が故障すると停止するおそれがある。
   sources:
@@ -22,7 +22,7 @@
   strength: discouraged
   certainty: judgement
   reasoning:
-    en: A vote counts only while the nodes can reach it, and a line can be down for days.
+    en: A vote counts only while the nodes can reach it, and a WAN link can be down for days.
     ja: 票はノードから到達できる間だけ有効であり、回線の障害は数日続くこともあるためである。
   checked: 2026-12-26
 
@@ -36,6 +36,6 @@
   strength: recommended
   certainty: judgement
   reasoning:
-    en: What the page says of domain controllers holds for every service that is reached over the line.
+    en: What the page says of domain controllers holds for every service that is reached over the WAN link.
     ja: ドメイン コントローラーについての記述は、回線を経由して利用するすべてのサービスに当てはまるためである。
   checked: 2026-12-26

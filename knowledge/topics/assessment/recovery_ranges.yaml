@@ -61,7 +61,7 @@
   checked: 2026-12-25
 - id: unknown-product-takes-over-within-two-minutes
   en: >-
-    Plan 10 seconds to 2 minutes for the automatic takeover of another vendor's product that keeps data.
+    Plan 10 seconds to 2 minutes for the automatic failover of another vendor's stateful product.
   ja: データを保持する他社製品の自動切り替えには、10 秒～2 分を見込む。
   sources:
     - {id: site-recovery-sql, section: Combining BCDR technologies with Site Recovery}
@@ -132,7 +132,7 @@
   checked: 2026-12-25
 - id: continuous-copy-lags-minutes
   en: >-
-    Plan for a continuous asynchronous copy to be 5 seconds to 5 minutes behind while the line keeps up.
+    Plan for a continuous asynchronous copy to be 5 seconds to 5 minutes behind while the WAN link keeps up.
   ja: 常時転送する非同期の複製には、回線の帯域幅が足りている場合で 5 秒～5 分の遅れを見込む。
   sources:
     - {id: storage-replica-overview, section: Asynchronous replication}
@@ -140,8 +140,8 @@
   certainty: judgement
   reasoning:
     en: >-
-      No product guarantees a bound. The range allows for bursts of writes; a calculated backlog of the line is added.
-      Monitor the lag.
+      No product guarantees a bound. The range allows for bursts of writes; a calculated backlog of
+      the WAN link is added. Monitor the lag.
     ja: 遅れの上限を保証する製品はない。この範囲は書き込みの一時的な集中を見込んだもので、回線の滞留は別に計算して加える。運用では遅れを監視する。
   values: {shortest_s: 5, longest_s: 300}
   checked: 2026-12-25

@@ -31,8 +31,8 @@
 
 - id: host-cluster-restart-takes-minutes
   en: >-
-    Detecting the failure and booting the guest usually take minutes. If less than 2 minutes of outage can be tolerated,
-    do not rely on a restart by the host cluster.
+    Detecting the failure and booting the guest usually take minutes. If the RTO is less than 2
+    minutes, do not rely on a restart by the host cluster.
   ja: 障害の検出とゲスト OS の起動には、通常、数分かかる。RTO が 2 分未満の場合、ホスト クラスターによる再起動だけに頼る設計は推奨しない。
   sources:
     - {id: source-page, section: "概要"}

@@ -29,14 +29,14 @@
 
 - id: networks-in-operation-are-judged-as-found
   en: >-
-    The networks of hosts in operation are judged as they are described, and not as they would best be built.
+    The networks of existing hosts are judged as they are described, and not as they would best be built.
   ja: 稼働中のホストのネットワークは、推奨構成に置き換えず、現状の構成のまま判定する。
   sources:
     - {id: hyper-v-network-recommendations, section: How to isolate the network traffic on a Hyper-V cluster}
   strength: recommended
   certainty: judgement
   reasoning:
-    en: A team that does not exist protects nothing, so a verdict that counts on it would be false.
+    en: A team that does not exist protects nothing, so a result that counts on it would be false.
     ja: 存在しないチーミングは障害対策にならず、それを前提とした判定は誤りになる。
   checked: 2026-12-30
 

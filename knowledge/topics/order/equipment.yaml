@@ -91,8 +91,8 @@
 
 - id: controller-server-holds-the-witness-shares
   en: >-
-    One device holds all witness shares of a place, and it may be the server of a domain controller. With an Exchange
-    DAG, that server runs the controller and the shares in separate VMs.
+    One device holds all witness shares of a place, and it may be the server of a domain controller.
+    With an Exchange DAG, that server runs the domain controller and the shares in separate VMs.
   ja: 同じ場所のクォーラム監視用の共有は 1 台の機器にまとめ、ドメイン コントローラーのサーバーとの兼用も認める。Exchange の DAG がある場合は、そのサーバー上で、ドメイン コントローラーと共有を別々の仮想マシンに分ける。
   sources:
     - {id: file-share-witness, section: Prerequisites; Configure the file share}
@@ -101,8 +101,9 @@
   certainty: judgement
   reasoning:
     en: >-
-      Microsoft allows any device with SMB 2, also for several clusters, and does not exclude controllers. Exchange has
-      to be an administrator of its witness server; on a controller it would administer the domain.
+      Microsoft allows any device with SMB 2, also for several clusters, and does not exclude domain
+      controllers. Exchange has to be an administrator of its witness server; on a domain controller
+      it would administer the domain.
     ja: Microsoft は、SMB 2 に対応する任意の機器と、複数のクラスターでの共用を認めており、ドメイン コントローラーを除外していない。ただし、Exchange にはファイル共有監視のサーバーの管理者権限が必要であり、ドメイン コントローラーではドメイン全体の管理者権限になる。
   checked: 2026-12-31
 

@@ -89,8 +89,8 @@
 
 - id: sql-own-copies
   en: >-
-    SQL Server can keep a second copy of its databases itself, through database mirroring, log shipping, or a secondary
-    replica of an availability group.
+    SQL Server can keep a replica of its databases itself, through database mirroring, log shipping,
+    or a secondary replica of an availability group.
   ja: >-
     SQL Server は、データベース ミラーリング、ログ配布、可用性グループのセカンダリ レプリカのいずれかにより、データベースの 2 つ目のコピーを保持できる。
   sources:

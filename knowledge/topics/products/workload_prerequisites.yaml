@@ -173,8 +173,9 @@
 
 - id: storage-replica-volumes-are-resized-with-care
   en: >-
-    `New-Volume` may round sizes differently on two arrays, which keeps Storage Replica from pairing the volumes. A
-    replicated volume can grow only after resizing is allowed, and cannot shrink. The first copy needs free memory.
+    `New-Volume` may round sizes differently on two arrays, which keeps Storage Replica from pairing
+    the volumes. A replicated volume can grow only after resizing is allowed, and cannot shrink. The
+    initial replication needs free memory.
   ja: >-
     `New-Volume` はストレージ装置ごとにサイズを丸めることがあり、その場合は記憶域レプリカのペアを構成できない。複製中のボリュームは、サイズ変更を許可すれば拡張できるが、縮小はできない。初期同期には空きメモリが必要である。
   sources:

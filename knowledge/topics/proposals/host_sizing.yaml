@@ -71,15 +71,16 @@
 
 - id: near-sites-form-one-cluster
   en: >-
-    Two planned sites become one stretched cluster if only that meets the requirements. The round trip and a witness at
-    a third location have to be stated, and a stated line has at least 1000 Mbps.
+    Two planned sites become one stretched cluster if only that meets the requirements. The round
+    trip and a witness at a third location have to be specified, and a specified WAN link has at
+    least 1000 Mbps.
   ja: 新設する 2 つのサイトは、ほかに要件を満たす構成がなければ、1 つのストレッチ クラスターに統合する。往復遅延と第 3 の拠点のクォーラム監視が回答されており、回線の帯域は、指定がある場合 1000 Mbps 以上であることを条件とする。
   sources:
     - {id: failover-cluster-topologies, section: Topology comparison}
   strength: recommended
   certainty: judgement
   reasoning:
-    en: Between separate clusters an operator has to fail over. Every write crosses the line; its minimum is ours.
+    en: Between separate clusters an operator has to fail over. Every write crosses the WAN link; its minimum is ours.
     ja: 別々のクラスターの間では、運用者による切り替えが必要になる。すべての書き込みが回線を通るため、本ツールの判断で帯域の下限を定める。
   values: {mbps: 1000}
   checked: 2026-12-30

@@ -1,8 +1,8 @@
 # Guidance on hosts and storage that are still to be bought: their number, size and surroundings.
 - id: new-hosts-keep-a-reserve
   en: >-
-    Where no growth is stated, proposed hosts and storage keep 10 % of their memory, processors and space free in the
-    worst case that is required of them.
+    Where no growth is specified, proposed hosts and storage keep 10 % of their memory, processors
+    and space free in the worst case that is required of them.
   ja: 増加率の指定がない場合、提案するホストとストレージは、要件上の最も厳しい状況でも、メモリ、プロセッサ、容量の 10 % が空くように選定する。
   sources:
     - {id: netapp-hyper-v, section: Right sizing the storage}

@@ -17,10 +17,11 @@
 
 - id: restart-by-itself-before-by-hand
   en: >-
-    A design in which VMs restart automatically after a host failure comes before one in which they do not. A site gives
-    that up only if the restart costs over 20 % more, and if either all its systems take over by themselves or it is
-    small and a manual start meets its stated limits.
-  ja: ホストの障害後に仮想マシンが自動で再起動する案を、再起動しない案よりも優先する。ただし、すべてのシステムが自動で切り替わるサイトと、指定された許容値を手動の起動で満たせる小規模なサイトでは、自動再起動のための費用の増加が 20 % を超える場合に限り、再起動しない案を優先する。
+    A design in which VMs restart automatically after a host failure comes before one in which they
+    do not. A site gives that up only if the restart costs over 20 % more, and if either all its
+    systems fail over automatically or it is small and a manual failover meets its specified
+    recovery targets.
+  ja: ホストの障害後に仮想マシンが自動で再起動する案を、再起動しない案よりも優先する。ただし、すべてのシステムが自動で切り替わるサイトと、指定された復旧目標を手動フェールオーバーで満たせる小規模なサイトでは、自動再起動のための費用の増加が 20 % を超える場合に限り、再起動しない案を優先する。
   sources:
     - {id: replication-overview, section: Failover and recovery}
     - {id: hyper-v-network-recommendations, section: Cluster traffic}

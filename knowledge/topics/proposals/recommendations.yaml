@@ -1,9 +1,10 @@
 # Our own recommendations on the trades of tables/choices.yaml. The others cite records of their topics.
 - id: protection-follows-the-requirements
   en: >-
-    Of the options that meet the requirements, we recommend the cheaper one: SQL Server Standard, Exchange without a
-    DAG, a branch without its own domain controller. More protection is never against our advice, and an option that
-    misses a requirement is never recommended over one that meets it.
+    Of the options that meet the requirements, we recommend the cheaper one: SQL Server Standard,
+    Exchange without a DAG, a branch without its own domain controller. More protection is never
+    against our advice, and an option that fails a requirement is never recommended over one that
+    meets it.
   ja: 要件を満たす案のうち、費用の低いものを推奨する。SQL Server Standard、DAG を構成しない Exchange、ドメイン コントローラーを置かない支店がこれに当たる。より手厚い保護を選ぶことに支障はない。要件を満たす案がある場合、満たさない案は推奨しない。
   sources:
     - {id: learn-select-ha-options, section: Guest clustering}
@@ -16,7 +17,7 @@
 
 - id: recovery-targets-are-the-customers
   en: >-
-    We recommend keeping an RTO that a restart just misses, and show what a longer one would save.
+    We recommend keeping an RTO that a restart just exceeds, and show what a longer one would save.
   ja: 再起動ではわずかに達成できない RTO も、維持することを推奨する。緩和した場合に削減できる調達品は、併せて示す。
   sources:
     - {id: learn-select-ha-options, section: Host clustering}

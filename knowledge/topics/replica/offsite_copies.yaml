@@ -180,8 +180,9 @@
   certainty: judgement
   reasoning:
     en: >-
-      No general throughput is published, so it has to be stated. Workloads share it, and those with the shortest RTO
-      are restored first. Running VMs directly from the backup depends on the product and is not counted on.
+      No general throughput is published, so it has to be specified. Workloads share it, and those
+      with the shortest RTO are restored first. Running VMs directly from the backup depends on the
+      product and is not counted on.
     ja: 一般的なスループットは公開されていないため、値の入力が必要である。スループットは全システムで共有し、RTO の短いものから復元する。バックアップから仮想マシンを直接起動する機能は製品によって異なるため、見込まない。
   values: {shortest_s: 900, longest_s: 3600, shortest_loss_s: 3600}
   checked: 2026-12-25

@@ -44,9 +44,9 @@
 
 - id: own-replication-switch-takes-seconds
   en: >-
-    Automatic failover with an application's own synchronous replication (availability group, DAG) is reported to take
-    seconds to tens of seconds; no official figure was found. If less than 10 seconds of outage can be tolerated, do not
-    rely on it alone.
+    Automatic failover with an application's own synchronous replication (availability group, DAG)
+    is reported to take seconds to tens of seconds; no official figure was found. If the RTO is less
+    than 10 seconds, do not rely on it alone.
   ja: アプリケーション自身の同期レプリケーション (可用性グループ、DAG) による自動フェールオーバーには、数秒から数十秒かかるとされるが、公式の値は見つかっていない。RTO が 10 秒未満の場合、アプリケーション自身の自動フェールオーバーだけに頼る設計は推奨しない。
   sources:
     - {id: sql-business-continuity, section: Always On Availability Groups}
@@ -70,8 +70,8 @@
 
 - id: replica-may-lose-two-intervals
   en: >-
-    Plan for the loss of two intervals: 1 minute with an interval of 30 seconds, 10 minutes with 5 minutes, 30 minutes
-    with 15 minutes. If the tolerated loss equals the interval, there is no margin.
+    Plan for the loss of two intervals: 1 minute with an interval of 30 seconds, 10 minutes with 5
+    minutes, 30 minutes with 15 minutes. If the RPO equals the interval, there is no margin.
   ja: データ損失は、レプリケーション間隔の 2 回分を見込む。30 秒間隔では 1 分、5 分間隔では 10 分、15 分間隔では 30 分である。RPO がレプリケーション間隔と等しい場合は、余裕がない。
   sources:
     - {id: replication-overview, section: How Hyper-V Replica works}
@@ -95,8 +95,9 @@
 
 - id: restart-loses-what-was-in-memory
   en: >-
-    A restart on another host, or a failover between nodes on shared disks, loses no data already written to disk. Data
-    only in memory or not yet committed is lost, so a tolerated loss of less than 1 second is met only for written data.
+    A restart on another host, or a failover between nodes on shared disks, loses no data already
+    written to disk. Data only in memory or not yet committed is lost, so an RPO of less than 1
+    second is met only for written data.
   ja: 別のホストでの再起動や、共有ディスクを使用するノード間のフェールオーバーでは、ディスクに書き込み済みのデータは失われない。メモリ上のデータや未コミットの処理は失われるため、1 秒未満の RPO を満たすのは、書き込み済みのデータだけである。
   sources:
     - {id: replication-overview, section: Hyper-V Replica overview}

@@ -30,8 +30,8 @@
 
 - id: replica-switch-by-hand-takes-time
   en: >-
-    A manual failover includes the time to detect the failure, decide and act. If less than 15 minutes of outage can be
-    tolerated, do not rely on a manual failover.
+    A manual failover includes the time to detect the failure, decide and act. If the RTO is less
+    than 15 minutes, do not rely on a manual failover.
   ja: 手動のフェールオーバーには、障害の検知、判断、操作の時間がかかる。RTO が 15 分未満の場合、手動のフェールオーバーだけに頼る設計は推奨しない。
   sources:
     - {id: replication-overview, section: Failover and recovery}

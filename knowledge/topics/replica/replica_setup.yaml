@@ -309,8 +309,9 @@
   certainty: judgement
   reasoning:
     en: >-
-      Microsoft asks for enough bandwidth for the tolerated loss and the rate of change, but gives no formula. If
-      transferring the changes of one interval takes longer than the interval, the backlog keeps growing.
+      Microsoft asks for enough bandwidth for the RPO and the rate of change, but gives no formula.
+      If transferring the changes of one interval takes longer than the interval, the backlog keeps
+      growing.
     ja: Microsoft は、RPO と変更量に見合う帯域幅を求めているが、計算式は示していない。間隔 1 回分の変更の転送に、間隔より長い時間がかかると、未転送の変更が増え続ける。
   checked: 2026-11-23
 

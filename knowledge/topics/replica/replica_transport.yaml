@@ -146,7 +146,7 @@
 
 - id: shortest-interval-comes-closest
   en: >-
-    If less than 5 minutes of data loss can be tolerated, replicate every 30 seconds. Even if this does not meet the
+    If the RPO is less than 5 minutes, replicate every 30 seconds. Even if this does not meet the
     requirement, it comes closest to it.
   ja: 目標復旧時点 (RPO) が 5 分未満の場合は、30 秒間隔でレプリケートする。要件を満たせない場合でも、30 秒間隔が最も要件に近い。
   sources:

@@ -143,10 +143,11 @@
     - {id: checkpoint-troubleshooting, section: Troubleshooting checklist}
   reasoning:
     en: >-
-      Each item is documented as something that grows on the volume. Adding them up and keeping 20 % free is our rule of
-      thumb, which leaves time to react between the first warning and a full volume. A forgotten checkpoint or a broken
-      line may last a long weekend. The design can state its own reserve instead.
-    ja: 各項目がボリューム上で増大することは、文書で確認できる。合計の方法と 20 % の空き領域は、警告が出てから空き領域がなくなるまでに対処できるようにするための本書の目安である。チェックポイントの消し忘れや回線の障害は、連休の間続くことがある。社内基準がある場合は、その値を設計に指定できる。
+      Each item is documented as something that grows on the volume. Adding them up and keeping 20 %
+      free is our rule of thumb, which leaves time to react between the first warning and a full
+      volume. A forgotten checkpoint or a failed WAN link may last a long weekend. The design can
+      specify its own reserve instead.
+    ja: 各項目がボリューム上で増大することは、文書で確認できる。合計の方法と 20 % の空き領域は、警告が出てから空き領域がなくなるまでに対処できるようにするための本書の目安である。チェックポイントの消し忘れや回線の障害は、連休の間続くことがある。自社の基準がある場合は、その値を設計に指定できる。
   strength: recommended
   certainty: judgement
   values: {percent: 20, days: 3}

@@ -126,8 +126,8 @@
 
 - id: other-copies-are-started-by-hand
   en: >-
-    Log shipping, DFS Replication, Storage Replica between clusters and replication between arrays are all switched over
-    by hand. Allow 15 minutes or more for detection, decision and switchover.
+    Log shipping, DFS Replication, Storage Replica between clusters and replication between arrays
+    are all switched over by hand. Allow 15 minutes or more for detection, decision and failover.
   ja: ログ配布、DFS レプリケーション、クラスター間の記憶域レプリカ、筐体間ミラーは、いずれも手動で切り替える。障害の検知、判断、切り替え操作に 15 分以上を見込む。
   sources:
     - {id: about-log-shipping, section: Log Shipping Overview}
@@ -223,8 +223,9 @@
 
 - id: other-copies-are-encrypted-separately
   en: >-
-    Storage Replica has its own switch for encryption (`New-SRPartnership -EnableEncryption`). Do not assume that it,
-    log shipping or replication by the storage system is encrypted: turn encryption on for each, or encrypt the line.
+    Storage Replica has its own switch for encryption (`New-SRPartnership -EnableEncryption`). Do
+    not assume that it, log shipping or replication by the storage system is encrypted: turn
+    encryption on for each, or encrypt the WAN link.
   ja: 記憶域レプリカの暗号化は、専用のパラメーター (`New-SRPartnership -EnableEncryption`) で指定する。記憶域レプリカ、ログ配布、筐体間ミラーは、暗号化されているとは限らない。それぞれで有効にするか、回線を暗号化する。
   sources:
     - {id: new-srpartnership, section: Syntax}

@@ -1,7 +1,7 @@
 # The help of the command line.
 about: {en: Advises on high availability with Windows Server and Hyper-V., ja: Windows Server と Hyper-V の高可用性構成を提案し、判定します。}
 exit-codes:
-  en: "Exit code: 0 advice given; 1 a stated configuration, preference or requirement cannot be met; 2 the input cannot be used; 3 internal error."
+  en: "Exit code: 0 advice given; 1 a specified configuration, preference or requirement cannot be met; 2 the input cannot be used; 3 internal error."
   ja: "終了コード: 0 判定完了、1 指定、希望または必須の条件を満たせない、2 入力を使用できない、3 内部エラー"
 
 verb.hearing: {en: "write the requirements questionnaire (Excel)", ja: "記入用のヒアリングシート (Excel) を作成"}
@@ -35,7 +35,7 @@ verb.schema: {en: "print the JSON schema of design files", ja: "設計ファイ�
 verb.knowledge: {en: "search the records and rules; without words, which product supports which method", ja: "指針とルールを検索 (語句を省略すると、製品と方式の対応表などを表示)"}
 verb.examples: {en: "list the example designs", ja: "設計例のファイルを表示"}
 
-help.verb: {en: "VERB --help shows the options of a verb", ja: "各コマンドのオプションは VERB --help で表示"}
+help.verb: {en: "COMMAND --help shows the options of a command", ja: "各コマンドのオプションは COMMAND --help で表示"}
 help.help: {en: "show this help", ja: "このヘルプを表示"}
 help.version: {en: "show the version", ja: "バージョンを表示"}
 help.no-progress: {en: "do not report the progress of long work", ja: "時間のかかる処理の進行状況を表示しない"}
@@ -58,5 +58,5 @@ help.name: {en: "name of the version (required)", ja: "版の名前 (必須)"}
 help.signer: {en: "name of the person who signs", ja: "署名者の氏名"}
 help.date: {en: "date of the signature, YYYY-MM-DD; default: today", ja: "署名日 (YYYY-MM-DD)。省略時は本日"}
 help.appendices: {en: "include the appendices", ja: "付録も 1 つのファイルに出力"}
-help.pictures: {en: "pictures as files beside the document (default with -o), embedded in it, or as a Mermaid block (default without -o)", ja: "図の形式。files は別ファイル (-o 指定時の既定)、embedded は文書への埋め込み、mermaid は Mermaid 記法 (-o 省略時の既定)"}
+help.pictures: {en: "diagrams as files beside the document (default with -o), embedded in it, or as a Mermaid block (default without -o)", ja: "図の形式。files は別ファイル (-o 指定時の既定)、embedded は文書への埋め込み、mermaid は Mermaid 記法 (-o 省略時の既定)"}
 help.all: {en: "every question, as a requirements questionnaire", ja: "すべての質問をヒアリングシートとして出力"}

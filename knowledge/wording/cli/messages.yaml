@@ -16,7 +16,7 @@ compare-with:
 compare-one: {en: "--release and --variant can only be used with one design.", ja: "--release と --variant は、設計ファイルを 1 つだけ指定した場合に使用できます。"}
 no-such-variant: {en: "There are fewer variants: {count}.", ja: "構成案は {count} 件だけです。"}
 check.noted: {en: "{file}: can be used. Please note:", ja: "{file}: 使用できます。次の点を確認してください。"}
-check.refused: {en: "What cannot be built as stated:", ja: "指定どおりに構成できない項目:"}
+check.refused: {en: "What cannot be built as specified:", ja: "指定どおりに構成できない項目:"}
 fine: {en: "{file}: no problems found.", ja: "{file}: 問題はありません。"}
 date: {en: "{option}: expected a date YYYY-MM-DD, found {found}.", ja: "{option}: YYYY-MM-DD 形式の日付が必要です。現在の値は {found} です。"}
 design-missing: {en: "{command} needs a design file.", ja: "{command} には設計ファイルの指定が必要です。"}
@@ -34,28 +34,28 @@ needs-file: {en: "The output of {command} is not text; name a file with -o.", ja
 locked: {en: "{file} seems to be locked by another program. Close it in Word, Excel or wherever it is open, and try again. If it is not open, check its permissions.", ja: "{file} は、ほかのプログラムで使用中の可能性があります。Word や Excel などで開いている場合は、閉じてからもう一度実行してください。開いていない場合は、アクセス権を確認してください。"}
 unwritable: {en: "{file} cannot be written: {reason}.", ja: "{file} に書き込めません: {reason}。"}
 problem: {en: "{file}:{line}:{column}: {text}", ja: "{file}:{line}:{column}: {text}"}
-no-such-verb: {en: "There is no verb {found}. Choose from: {expected}.", ja: "{found} というコマンドはありません。使用できるコマンド: {expected}。"}
+no-such-verb: {en: "There is no command {found}. Choose from: {expected}.", ja: "{found} というコマンドはありません。使用できるコマンド: {expected}。"}
 files-missing: {en: "{command} needs at least one file.", ja: "{command} にはファイルの指定が必要です。"}
 operand-missing: {en: "{command} also needs {what}.", ja: "{command} には、{what}の指定も必要です。"}
 import-first: {en: "{file} is not a design file. To make one from an inventory or a questionnaire, use: import FILE -o design.yaml", ja: "{file} は設計ファイルではありません。インベントリやヒアリングシートから作成するには、import FILE -o design.yaml を実行してください。"}
 too-many-operands: {en: "Too many arguments for {command}: {found}.", ja: "{command} の引数が多すぎます: {found}。"}
 output-is-input: {en: "{file} is an input of this command and was not replaced. Name another file with -o.", ja: "{file} はこのコマンドの入力ファイルのため、上書きしませんでした。-o で別のファイル名を指定してください。"}
-pictures-need-file: {en: "--pictures files writes the pictures beside a file; name one with -o.", ja: "--pictures files は、出力ファイルと同じフォルダーに図を保存します。-o でファイル名を指定してください。"}
-picture-written: {en: "Wrote the picture {file}.", ja: "図を {file} に保存しました。"}
+pictures-need-file: {en: "--pictures files writes the diagrams beside a file; name one with -o.", ja: "--pictures files は、出力ファイルと同じフォルダーに図を保存します。-o でファイル名を指定してください。"}
+picture-written: {en: "Wrote the diagram {file}.", ja: "図を {file} に保存しました。"}
 backup: {en: "The previous {file} is kept as {backup}.", ja: "上書き前の {file} を {backup} として保存しました。"}
 warning: {en: "Warning: {text}", ja: "警告: {text}"}
 no-effect: {en: "{option} has no effect on this {command} command.", ja: "この {command} コマンドでは、{option} の指定は無視されます。"}
-release-no-effect: {en: "--release {release} has no effect: no site states an earlier release.", ja: "これより古いバージョンを指定したサイトがないため、--release {release} の指定は無視されます。"}
+release-no-effect: {en: "--release {release} has no effect: no site specifies an earlier release.", ja: "これより古いバージョンを指定したサイトがないため、--release {release} の指定は無視されます。"}
 variant-no-effect: {en: "--variant has no effect: this design has only one variant.", ja: "この設計の構成案は 1 件だけのため、--variant の指定は無視されます。"}
 other-variant-signed: {en: "The signed version is variant {number}, not the recommended one. --variant {number} selects it.", ja: "署名版は、推奨案ではなく構成案 {number} です。署名版の構成案を使用するには --variant {number} を指定してください。"}
 signed-variant-compared: {en: "The signed version is variant {number}, so that variant is compared instead of the recommended one.", ja: "署名版は構成案 {number} のため、推奨案ではなくその構成案と比較します。"}
-answers-unchanged: {en: "The answers in the file are unchanged. Give the same --variant or --release to other verbs to get the documents of the signed version.", ja: "設計ファイルの回答は変更していません。署名版の文書を作成するには、他のコマンドにも同じ --variant または --release を指定してください。"}
+answers-unchanged: {en: "The answers in the file are unchanged. Give the same --variant or --release to other commands to get the documents of the signed version.", ja: "設計ファイルの回答は変更していません。署名版の文書を作成するには、他のコマンドにも同じ --variant または --release を指定してください。"}
 other-format: {en: "{file} is not in the format of a {suffix} file. For that format use: {verbs}.", ja: "{file} の内容は {suffix} 形式ではありません。この形式で出力するコマンド: {verbs}。"}
 code-page:
   en: "The output is UTF-8, but this console uses code page {code_page}. PowerShell may garble it after > or |. Use -o FILE instead."
   ja: "出力は UTF-8 ですが、コンソールのコード ページは {code_page} です。PowerShell の > や | では文字化けする場合があります。-o でファイルに出力してください。"
 internal-error:
-  en: "Internal error ({error}). This is a fault of the advisor, not a verdict on the design. For details, set the environment variable ADVISOR_DEBUG=1."
+  en: "Internal error ({error}). This is a fault of the advisor, not a result for the design. For details, set the environment variable ADVISOR_DEBUG=1."
   ja: "内部エラーが発生しました ({error})。設計の判定結果ではなく、本ツールの不具合です。詳細を表示するには、環境変数 ADVISOR_DEBUG=1 を設定してください。"
 progress: {en: "{command}: {stage} ({seconds} s)", ja: "{command}: {stage} ({seconds} 秒経過)"}
 stage.reading: {en: reading the input, ja: 入力を読み込み中}

@@ -18,11 +18,11 @@ build.use.5:
   en: Follow the numbers, across sites and including the manual steps. The scripts are written for new hosts with Windows Server 2016 or later; older releases lack some of the commands.
   ja: 手作業の手順も含め、サイトをまたいで番号順に実施します。スクリプトの対象は、Windows Server 2016 以降の新規ホストです。それより前のバージョンでは、一部のコマンドを使用できません。
 build.not-met:
-  en: "**This design misses a requirement or cannot be built as stated.** Read the summary of the rationale before you build it."
+  en: "**This design has an unmet requirement or cannot be built as specified.** Read the summary of the rationale before you build it."
   ja: "**この設計には、満たしていない要件または指定どおりに構成できない項目があります。** 構築の前に、基本設計書の概要を確認してください。"
 build.standing:
-  en: This site is in operation, but the steps below build it from new hosts. On running hosts, use `Test-Built.ps1`, which only reads, and plan each change yourself.
-  ja: このサイトは稼働中ですが、以下は新規のホストから構築する手順です。稼働中のホストでは読み取りだけを行う `Test-Built.ps1` を使用し、変更は個別に計画してください。
+  en: This is an existing site, but the steps below build it from new hosts. On running hosts, use `Test-Built.ps1`, which only reads, and plan each change yourself.
+  ja: このサイトは既設ですが、以下は新規のホストから構築する手順です。稼働中のホストでは読み取りだけを行う `Test-Built.ps1` を使用し、変更は個別に計画してください。
 build.open:
   en: "Not decided yet: {what}. The steps below follow the current first choice. Decide before you order or build."
   ja: "未決定の項目: {what}。以下は現時点の第一候補による手順です。発注と構築の前に決定してください。"
@@ -118,8 +118,8 @@ step.replica-server.text:
   ja: フェールオーバー後に切り戻せるように、双方を受信側としても設定します。`PrimaryServers` には相手側のホストを、相手側がクラスターの場合はそのブローカーを記入します。このサイトがクラスターの場合、`Storage` には CSV のパスを記入します。
 step.replication: {en: Replication, ja: レプリケーションの開始}
 step.replication.text:
-  en: Tests the connection, then enables replication for the VMs on this host, with the write order kept across their disks. Without further options it asks, and then starts the initial copy over the network.
-  ja: 相手側への接続をテストし、このホストにある仮想マシンのレプリケーションを有効にします。ディスク間の書き込み順序は保持されます。オプションを指定しない場合は、確認のうえ、ネットワーク経由で初回のコピーを開始します。
+  en: Tests the connection, then enables replication for the VMs on this host, with the write order kept across their disks. Without further options it asks, and then starts the initial replication over the network.
+  ja: 相手側への接続をテストし、このホストにある仮想マシンのレプリケーションを有効にします。ディスク間の書き込み順序は保持されます。オプションを指定しない場合は、確認のうえ、ネットワーク経由で初期レプリケーションを開始します。
 manual: {en: Protection of the workloads, ja: ワークロードの保護}
 manual.windows: {en: Install Windows Server, ja: Windows Server のインストール}
 manual.windows.text:
@@ -161,7 +161,7 @@ manual.replica-volumes.text:
   ja: "レプリカはすべて 1 つのフォルダーに作成されます。ディスクは合計 {needed} GB ですが、ボリューム 1 つの容量は {volume} GB です。まず、プライマリ側で `-NoInitialCopy` を付けて `Enable-Replication.ps1` を実行します。次に、このサイトで空のレプリカを各ボリュームに移動し、スイッチを付けずに再実行してください。"
 manual.machines: {en: Create or migrate the VMs, ja: 仮想マシンの作成と移行}
 manual.machines.text:
-  en: Install the VMs marked as new in the parameter sheet and migrate the others, with the names, sizes and VLANs stated there. On a cluster their files belong on the shared storage.
+  en: Install the VMs marked as new in the parameter sheet and migrate the others, with the names, sizes and VLANs specified there. On a cluster their files belong on the shared storage.
   ja: パラメーターシートで「新規」とした仮想マシンを構築し、その他は移行します。名前、サイズ、VLAN はシートに従います。クラスターでは、ファイルを共有ストレージに配置します。
 manual.stop-action: {en: Automatic stop action, ja: 自動停止アクション}
 manual.stop-action.text:
@@ -174,7 +174,7 @@ manual.smb-ports:
   en: "Besides the numbered ports, connect {count} ports of each host for the file server, each to a different switch. Give them addresses; do not team them."
   ja: "番号付きのポートとは別に、各ホストの {count} ポートをファイル サーバー用として別々のスイッチに接続する。チーミングはせず、それぞれに IP アドレスを設定する。"
 manual.replica-network:
-  en: "Limit Storage Replica to the network “{network}” (ports: {ports}) with `Set-SRNetworkConstraint`. That network has to reach the hosts that hold the other copy."
+  en: "Limit Storage Replica to the network “{network}” (ports: {ports}) with `Set-SRNetworkConstraint`. That network has to reach the hosts that hold the replica."
   ja: "`Set-SRNetworkConstraint` で、記憶域レプリカの通信を{network}ネットワーク (ポート {ports}) に限定する。このネットワークは、複製相手のホストまで到達できる必要がある。"
 manual.active-arrays: {en: "By the vendor's guide, not by these scripts: pair the storage systems, set up their arbiter, and give every host paths to both.", ja: "ベンダーの手順書に従い、ストレージ装置のペアとアービターを構成し、全ホストに両方の装置へのパスを設ける (本書のスクリプトの対象外)。"}
 manual.copy-open: {en: "Replication is not decided. Answer the open questions and create this plan again.", ja: 複製方法は未定である。未回答の質問に回答し、本書を作成し直す。}
@@ -198,7 +198,7 @@ rest.mask-luns:
   en: "Present the LUNs only to the nodes of this cluster, by masking or zoning. The scripts initialise and format those of the parameter sheet. Initialise any other, such as a spare one for validation, as GPT yourself before the validation."
   ja: LUN マスキングまたはゾーニングにより、このクラスターのノードからだけ LUN にアクセスできるようにする。パラメーターシートの LUN は、スクリプトが初期化とフォーマットを行う。検証用の予備など、それ以外の LUN は、検証の前に手作業で GPT として初期化する。
 rest.balance-votes:
-  en: Every node gets a vote, so that the cluster can fail over automatically; keep the same number at both locations. If operators are to switch over by hand instead, set `NodeWeight` of the backup nodes to 0 afterwards, and their `Vote` in `values.json` too.
+  en: Every node gets a vote, so that the cluster can fail over automatically; keep the same number at both locations. If operators are to fail over manually instead, set `NodeWeight` of the backup nodes to 0 afterwards, and their `Vote` in `values.json` too.
   ja: 自動でフェールオーバーできるように、全ノードに票を与える。両方の場所に同数のノードを配置する。運用担当者が手動で切り替える場合は、作成後に予備側のノードの `NodeWeight` を 0 にし、`values.json` の `Vote` も 0 にする。
 rest.set-disk-witness:
   en: Provide a blank LUN of more than 512 MB for the witness alone. `Disk` is the `UniqueId` that `Get-Disk` shows for it.
@@ -231,8 +231,8 @@ rest.open-replica-https:
   en: First install the certificate; the script checks it on each host. `Thumbprint` is that of the host's own certificate or, on a cluster, of the broker's.
   ja: 事前に証明書をインストールする。スクリプトが、各ホストで証明書を確認する。`Thumbprint` には、ホスト名義 (クラスターではブローカー名義) の証明書の拇印を記入する。
 rest.plan-initial-replication:
-  en: Choose how the initial copy travels. Add `-StartAt '22:00'` for a later start, within seven days. For external media add `-ExportTo 'E:\Copy'`, then run `Import-VMInitialReplication` at the other side. If the VM has been restored from a backup there, first mark it there with `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>`, where `<primary>` is this side as it stands in that side's `PrimaryServers`, and add `-UseRestored`. `-NoInitialCopy` postpones the copy, and `-Machine 'A', 'B'` limits a run to these VMs.
-  ja: 初回のコピーの方法を選ぶ。開始時刻 (7 日以内) を指定する場合は `-StartAt '22:00'` を付ける。外部メディアで運ぶ場合は `-ExportTo 'E:\Copy'` を付け、相手側で `Import-VMInitialReplication` を実行する。相手側にバックアップから復元した仮想マシンを使う場合は、先にその仮想マシンに `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>` を実行し、`-UseRestored` を付ける。`<primary>` には、相手側の `PrimaryServers` にあるこちら側の名前を指定する。`-NoInitialCopy` を付けるとコピーを後回しにでき、`-Machine 'A', 'B'` で対象を限定できる。
+  en: Choose the initial replication method. Add `-StartAt '22:00'` for a later start, within seven days. For external media add `-ExportTo 'E:\Copy'`, then run `Import-VMInitialReplication` at the other side. If the VM has been restored from a backup there, first mark it there with `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>`, where `<primary>` is this side as named in that side's `PrimaryServers`, and add `-UseRestored`. `-NoInitialCopy` postpones it, and `-Machine 'A', 'B'` limits a run to these VMs.
+  ja: 初期レプリケーションの方法を選ぶ。開始時刻 (7 日以内) を指定する場合は `-StartAt '22:00'` を付ける。外部メディアで運ぶ場合は `-ExportTo 'E:\Copy'` を付け、相手側で `Import-VMInitialReplication` を実行する。相手側にバックアップから復元した仮想マシンを使う場合は、先にその仮想マシンに `Enable-VMReplication -AsReplica -AllowedPrimaryServer <primary>` を実行し、`-UseRestored` を付ける。`<primary>` には、相手側の `PrimaryServers` にあるこちら側の名前を指定する。`-NoInitialCopy` を付けると転送を後回しにでき、`-Machine 'A', 'B'` で対象を限定できる。
 rest.choose-disks-to-replicate:
   en: If page files or temporary data change a lot, first move them to a separate disk, and enter its file name in the parameter sheet (`ExcludedDisks` in `values.json`). The script asks before it leaves a disk out. Record which disks must be added to a replica before it is started.
   ja: ページ ファイルや一時データの変更が多い場合は、事前に専用のディスクへ移し、そのファイル名をパラメーターシート (`values.json` では `ExcludedDisks`) に記入する。除外するディスクは、実行時に確認を求められる。レプリカを起動する前に追加が必要なディスクを、記録しておく。

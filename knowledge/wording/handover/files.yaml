@@ -31,5 +31,5 @@ record.consequences: {en: Consequences, ja: 影響}
 record.pros-and-cons: {en: Pros and Cons of the Options, ja: 各選択肢の長所と短所}
 record.good: {en: "Good, because: {why}", ja: "長所: {why}"}
 record.bad: {en: "Bad, because: {why}", ja: "短所: {why}"}
-record.neutral: {en: "Verdict: {verdict}", ja: "判定: {verdict}"}
+record.neutral: {en: "Result: {verdict}", ja: "判定: {verdict}"}
 record.more: {en: More Information, ja: 補足情報}

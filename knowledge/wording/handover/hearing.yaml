@@ -78,7 +78,7 @@ ask.site.role:
   en: Do the systems normally run here (main site), or is this the backup site for a disaster (DR site)?
   ja: 普段システムを稼働させる拠点 (メイン サイト) ですか、災害に備える予備の拠点 (DR サイト) ですか
 ask.site.standing:
-  en: Are the physical servers for this project already in operation at this location?
+  en: Are the physical servers for this project already running at this location?
   ja: 今回の対象となる物理サーバーは、この拠点ですでに稼働していますか
 ask.site.witness.two_places:
   en: Will the physical servers be divided between two rooms or buildings, so that a fire or power cut affects only one of them?
@@ -106,7 +106,7 @@ ask.workload.survive.site:
   en: If a fire, flood or power cut puts the whole location out of service, must the system be restored at another location?
   ja: 火災、水害、停電などで拠点全体が使えなくなったとき、別の拠点でシステムを再開する必要がありますか
 ask.workload.survive.isolation:
-  en: If the line to the other locations and the internet fails, must people at its location be able to continue working with the system?
+  en: If the WAN link to the other locations and the internet fails, must people at its location be able to continue working with the system?
   ja: 他の拠点やインターネットとの回線が切れたときも、その拠点でシステムを使い続ける必要がありますか
 ask.workload.tolerated.loss:
   en: If a physical server fails, how many minutes or hours of the latest work may be lost?
@@ -124,14 +124,14 @@ ask.workload.survive.corruption:
   en: If data is deleted by mistake, corrupted or encrypted by ransomware, must it be possible to get it back?
   ja: 誤操作やランサムウェアなどでデータが削除、破損、暗号化されたとき、元に戻せる必要がありますか
 ask.workload.restore.loss:
-  en: If destroyed data is restored from a backup, how many hours of the work before the damage may be lost?
+  en: If corrupted data is restored from a backup, how many hours of the work before the damage may be lost?
   ja: 破損したデータをバックアップから戻すとき、破損の直前のデータの損失を、最大で何時間分まで許容できますか
 ask.workload.restore.outage:
-  en: If destroyed data is restored from a backup, how long may that take?
+  en: If corrupted data is restored from a backup, how long may that take?
   ja: 破損したデータをバックアップから戻す作業に、最大でどれだけの時間を許容できますか
 ask.workload.restore.back_to:
-  en: If the damage is noticed late, how many days back must it be possible to go?
+  en: If the damage is noticed late, for how many days must backups be kept?
   ja: 破損の発見が遅れた場合に備えて、何日前の状態まで戻せる必要がありますか
 ask.workload.second_copy.site:
-  en: At which other location can a copy of the data be kept?
+  en: At which other location can a replica of the data be kept?
   ja: データの複製を保管できる別の拠点はどこですか

@@ -5,7 +5,7 @@ column.number: {en: No., ja: 番号}
 column.trial: {en: Test, ja: 試験項目}
 column.procedure: {en: Procedure, ja: 手順}
 column.expected: {en: Expected result, ja: 期待される結果}
-column.allowed: {en: Outage allowed, ja: 目標復旧時間 (RTO)}
+column.allowed: {en: RTO, ja: 目標復旧時間 (RTO)}
 column.actual: {en: Actual result and time, ja: 試験結果と所要時間}
 column.passed: {en: Passed, ja: 合否}
 column.tested-on: {en: Date, ja: 試験日}
@@ -92,10 +92,10 @@ trial.restore.how:
   en: Restore one VM and one file from the latest backup to another location. Keep the VM off the production network.
   ja: 最新のバックアップから、仮想マシン 1 台とファイル 1 つを別の場所へ復元 (本番ネットワークには接続不可)
 trial.restore.expected: {en: Both can be used. The time taken is recorded., ja: どちらも利用可能。所要時間を記録}
-trial.store: {en: "Timed restore from the backup store", ja: "バックアップ保管先からの復元速度の測定"}
+trial.store: {en: "Timed restore from the backup repository", ja: "バックアップ保存先からの復元速度の測定"}
 trial.store.how: {en: "Restore several large VMs at once to another location, and divide their size by the time taken.", ja: "大きな仮想マシン数台を別の場所へ同時に復元し、容量と所要時間から速度を算出"}
 trial.store.expected: {en: "At least {rate} MB/s in total.", ja: "合計 {rate} MB/s 以上"}
-trial.isolated-store: {en: "Protection of the backup store", ja: "バックアップ保管先の保護"}
+trial.isolated-store: {en: "Protection of the backup repository", ja: "バックアップ保存先の保護"}
 trial.isolated-store.how: {en: "Make a backup of a test VM. With an administrator's account of the hosts and the domain, try to delete its offline or immutable copy.", ja: "試験用の仮想マシンをバックアップし、ホストとドメインの管理者アカウントで、オフラインまたは変更不可のコピーの削除を試行"}
 trial.isolated-store.expected: {en: "It cannot be deleted, and can still be restored.", ja: "削除できず、復元も可能"}
 trial.logs: {en: "Restore with log backups", ja: "ログ バックアップを使用した復元"}
@@ -108,7 +108,7 @@ trial.power-cycle.how:
 trial.power-cycle.expected:
   en: All systems run again with only the steps of the runbook.
   ja: 手順書の操作だけで、全システムが稼働を再開
-column.allowed-loss: {en: Data loss allowed, ja: 目標復旧時点 (RPO)}
+column.allowed-loss: {en: RPO, ja: 目標復旧時点 (RPO)}
 trial.assessed: {en: "{limit} (assessed as {status})", ja: "{limit} (設計上の判定: {status})"}
 trial.guest-failure: {en: A guest OS fails, ja: ゲスト OS 障害}
 trial.guest-failure.how: {en: Make the operating system of the active VM stop responding., ja: 稼働系の仮想マシンの OS を応答しない状態にする。}

@@ -4,16 +4,16 @@ finding.refused-for-a-cluster:
   en: "This cluster cannot be built like the rest of its site ({decision}: {option}). {guidance}"
   ja: "このクラスターは、サイトのほかのクラスターと同じ構成 ({decision}: {option}) にできない。{guidance}"
 finding.best-reachable:
-  name: {en: Fallback that misses a requirement, ja: 要件を一部満たさない次善の構成}
-  en: "No option meets all requirements. The closest is {option}, which misses: {missed}."
+  name: {en: Fallback with an unmet requirement, ja: 要件を一部満たさない次善の構成}
+  en: "No option meets all requirements. The closest is {option}, which does not meet: {missed}."
   ja: すべての要件を満たす選択肢はない。最も近い構成は{option}である。満たさない要件は{missed}である。
 finding.wish-discouraged:
   name: {en: Preference or plan with a drawback, ja: 懸念点のある希望または計画の採用}
-  en: "For “{decision}”, “{option}” is built as asked, although it is discouraged. {drawback}"
-  ja: "「{decision}」には、希望または計画に従い「{option}」を採用しているが、推奨しない構成である。{drawback}"
+  en: "For “{decision}”, “{option}” is built as asked, although we advise against it. {drawback}"
+  ja: "「{decision}」には、ご要望により「{option}」を採用しているが、本書では推奨しない。{drawback}"
 finding.overridden:
   name: {en: Option approved as an exception, ja: 例外承認による採用}
-  en: "For “{decision}”, “{taken}” was approved as an exception. Its verdict for the present design is “{verdict}”. Reason: {reason} (approved by {by}, until: {until})."
+  en: "For “{decision}”, “{taken}” was approved as an exception. Its result for the present design is “{verdict}”. Reason: {reason} (approved by {by}, until: {until})."
   ja: "「{decision}」では、「{taken}」を例外承認により採用している。現在の設計での判定は「{verdict}」である。理由: {reason} (承認者: {by}、期限: {until})。"
 finding.override-ran-out:
   name: {en: Expired exception, ja: 期限切れの例外承認}
@@ -24,7 +24,7 @@ finding.override-ran-out:
     ja: 改めて判断する。
 finding.override-ground-changed:
   name: {en: Exception with changed reasons, ja: 根拠が変わった例外承認}
-  en: When {by} approved “{taken}” for “{decision}”, its verdict was “{was}”. The verdict or the reasons against it have changed since.
+  en: When {by} approved “{taken}” for “{decision}”, its result was “{was}”. The result or the reasons against it have changed since.
   ja: "{by}が「{decision}」に「{taken}」を採用した時点の判定は「{was}」であった。"
   remedy:
     en: Check them and approve again.

@@ -154,7 +154,7 @@ finding.heartbeat-against-live-migration:
   en: In guests before Windows Server 2016 a node is considered down after 5 seconds.
   ja: Windows Server 2016 より前のゲスト OS では、ハートビートが 5 秒間途絶えるとノードの停止とみなされる。RTO が短く、このしきい値を 20 秒に引き上げることはできない。
   remedy:
-    en: The tolerated outage is too short to raise this to 20 seconds, so move the clustered roles to another node before live-migrating a node.
+    en: The RTO is too short to raise this to 20 seconds, so move the clustered roles to another node before live-migrating a node.
     ja: ノードをライブ マイグレーションする前に、クラスターの役割を別のノードへ移動する。
 finding.nodes-may-be-live-migrated:
   name: {en: Live migration of nodes with SQL Server, ja: SQL Server のノードのライブ マイグレーション}

@@ -293,7 +293,7 @@ task.confirm-iscsi-adapters:
   ja: iSCSI 用の NIC は全ホストで同じ機種とし、ほかの通信には使用しない。
 finding.isolation-delays-failover:
   name: {en: Failover delayed by the resiliency period, ja: 回復性の期間によるフェールオーバーの遅れ}
-  en: A host that loses contact is isolated first, and by default its VMs wait up to 240 seconds before they fail over. This is longer than the tolerated outage, and the start of the guest OS takes additional time.
+  en: A host that loses contact is isolated first, and by default its VMs wait up to 240 seconds before they fail over. This is longer than the RTO, and the start of the guest OS takes additional time.
   ja: 通信が途絶えたホストはまず「分離」の状態になり、仮想マシンは既定で最大 240 秒待ってからフェールオーバーする。この待ち時間だけで RTO を超え、さらにゲスト OS の起動時間がかかる。
   remedy:
     en: Shorten the resiliency period.
@@ -315,11 +315,11 @@ finding.isolated-machine-runs-on:
   ja: この仮想マシンは SMB 3 共有上にあり、ホストが「分離」の状態にある間も稼働を続ける。この間にサービスが停止するのは、ホスト自体が停止した場合だけである。
 finding.lost-storage-holds-the-machine:
   name: {en: VM waits for lost storage, ja: ストレージ切断時の仮想マシンの待機}
-  en: If a host loses access to the storage of the VM, the VM is paused and by default waits 30 minutes before it is powered off. This is longer than the tolerated outage.
+  en: If a host loses access to the storage of the VM, the VM is paused and by default waits 30 minutes before it is powered off. This is longer than the RTO.
   ja: ホストがストレージに接続できなくなると、仮想マシンは一時停止し、既定では 30 分待ってから電源がオフになる。これは RTO より長い。
 task.shorten-resiliency-period:
   name: {en: Shorten the resiliency period, ja: 回復性の期間の短縮}
-  en: Set `(Get-ClusterGroup).ResiliencyPeriod` of the VM, or `(Get-Cluster).ResiliencyDefaultPeriod` for all, to less than the tolerated outage minus the start time of the guest, in seconds. With a short period, brief network faults can also cause failovers.
+  en: Set `(Get-ClusterGroup).ResiliencyPeriod` of the VM, or `(Get-Cluster).ResiliencyDefaultPeriod` for all, to less than the RTO minus the start time of the guest, in seconds. With a short period, brief network faults can also cause failovers.
   ja: 仮想マシンの `(Get-ClusterGroup).ResiliencyPeriod`、またはクラスター全体の `(Get-Cluster).ResiliencyDefaultPeriod` を、RTO からゲスト OS の起動時間を引いた秒数より短く設定する。短くすると、一時的なネットワーク障害でもフェールオーバーすることがある。
 task.set-resiliency-period:
   name: {en: Set the resiliency period, ja: 回復性の期間の設定}
@@ -331,7 +331,7 @@ task.check-resiliency-level:
   ja: '`(Get-Cluster).ResiliencyLevel` の値を確認する (既定値は要確認)。障害試験でホストの電源を切り、フェールオーバーまでの時間を測定する。'
 task.set-storage-timeout:
   name: {en: Set how long a VM waits for its storage, ja: ストレージの復旧を待つ時間の設定}
-  en: With `Set-VM`, set `-AutomaticCriticalErrorActionTimeout` to a number of minutes that fits the tolerated outage.
+  en: With `Set-VM`, set `-AutomaticCriticalErrorActionTimeout` to a number of minutes that fits the RTO.
   ja: '`Set-VM` の `-AutomaticCriticalErrorActionTimeout` に、RTO に応じた分数を設定する。'
 task.watch-for-quarantined-nodes:
   name: {en: Monitor for quarantined nodes, ja: 検疫されたノードの監視}

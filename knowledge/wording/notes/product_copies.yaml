@@ -41,7 +41,7 @@ task.set-up-data-guard:
   ja: 両方のサーバーに Enterprise Edition のライセンスを用意する。データを失わないためには、最大可用性モードまたは最大保護モードにする。自動で切り替えるには、ファスト スタート フェールオーバーを有効にし、別のマシンでオブザーバーを動かす。
 task.keep-order-across-volumes:
   name: {en: Keep the order of writes, ja: 書き込み順序の保持}
-  en: Put the volumes with the data and the logs into one replication or consistency group, so that the copy keeps the order of writes.
+  en: Put the volumes with the data and the logs into one replication or consistency group, so that the replica keeps the order of writes.
   ja: データとログのボリュームを 1 つのレプリケーション グループまたは整合性グループに入れ、複製先でも書き込み順序が保たれるようにする。
 task.confirm-backup-of-product:
   name: {en: Confirm that the backup suits the product, ja: 製品に対応したバックアップの確認}

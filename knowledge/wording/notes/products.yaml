@@ -26,7 +26,7 @@ finding.write-order-always-kept:
   en: The write order across virtual disks is always preserved; no setting is needed.
   ja: 仮想ディスク間の書き込み順序は常に保持される。設定は不要である。
 finding.fci-copied-by-availability-group:
-  name: {en: The second copy of an FCI needs its own node, ja: FCI の複製用ノードの追加}
+  name: {en: The replica of an FCI needs its own node, ja: FCI の複製用ノードの追加}
   en: The shared disks of the FCI are not available at the other site. Add a VM there to the same guest cluster, with its own disks and a standalone instance that holds the second replica of an availability group. Failover is manual.
   ja: FCI の共有ディスクは、別のサイトでは使用できない。複製先に仮想マシンを 1 台追加して、同じゲスト クラスターに参加させる。その専用ディスクとスタンドアロン インスタンスで、可用性グループのセカンダリ レプリカを稼働させる。切り替えは手動で行う。
 finding.single-domain-controller:
@@ -63,7 +63,7 @@ finding.checkpoints-not-for-product:
     en: Back up inside the guest or with a backup product that supports it.
     ja: ゲスト OS 内でバックアップするか、この製品に対応したバックアップ製品を使用する。
 finding.own-protection-unused:
-  name: {en: No second server takes over, ja: 処理を引き継ぐサーバーの不在}
+  name: {en: No second server to fail over to, ja: フェールオーバー先のサーバーがない構成}
   en: The product is deployed on one server, although it supports several. If the guest OS or the service fails, it is down until the VM has recovered.
   ja: 複数のサーバーで構成できる製品であるが、1 台だけで構成している。ゲスト OS またはサービスに障害が発生すると、仮想マシンが復旧するまで停止する。
   remedy:
@@ -75,7 +75,7 @@ finding.listed-by-site-recovery:
   ja: Azure Site Recovery の文書では、レプリケートした Hyper-V 仮想マシンで検証済みの製品とされている。ただし、Hyper-V レプリカ単独での使用がサポートされるという意味ではない。
 finding.product-not-on-this-system:
   name: {en: Product not supported on this guest OS, ja: ゲスト OS に対応しない製品バージョン}
-  en: This release of the product is not supported on the planned guest OS. The other verdicts are valid only once this has been resolved.
+  en: This release of the product is not supported on the planned guest OS. The other results are valid only once this has been resolved.
   ja: この製品バージョンは、計画しているゲスト OS ではサポート対象外である。組み合わせを見直すまで、ほかの判定は有効ではない。
   remedy:
     en: Change the release of the product or of the guest OS.
@@ -124,7 +124,7 @@ finding.cluster-software-of-another-vendor:
     ja: サポートの可否、切り替え時間、データ損失を、発注前にベンダーに確認する。
 finding.vendor-decides-on-support:
   name: {en: The vendor may not support this configuration, ja: ベンダーのサポートを受けられないおそれ}
-  en: Only the vendor of this database can say whether it supports this platform. The verdicts here say what is technically possible.
+  en: Only the vendor of this database can say whether it supports this platform. The results here say what is technically possible.
   ja: このデータベースのサポートの可否は、Microsoft の文書では確認できない。本書の判定は、技術的な可否だけを示す。
   remedy:
     en: Ask the vendor before ordering.
@@ -138,7 +138,7 @@ finding.vmm-on-its-own-cluster:
     ja: クラスター外のコンピューターに、フェールオーバー クラスター マネージャーを用意しておく。
 finding.passive-server-by-hand:
   name: {en: Manual promotion of the passive site server, ja: パッシブ モードのサイト サーバーの手動昇格}
-  en: A site server in passive mode does not take over automatically. An administrator has to promote it, even after a failure.
+  en: A site server in passive mode does not fail over automatically. An administrator has to promote it, even after a failure.
   ja: パッシブ モードのサイト サーバーは、自動では切り替わらない。障害時も、管理者が昇格を実行する。
 task.shut-down-with-the-host:
   name: {en: Shut the guest down with its host, ja: ホスト停止時のゲスト OS のシャットダウン}
@@ -240,8 +240,8 @@ task.ship-logs-from-every-replica:
   en: Set up the backup job of log shipping on every replica, with one shared folder outside them, and let backups run on the primary replica only. Do not join the server at the other site to the group or its cluster. After a failover within the group, check that logs still arrive.
   ja: ログ配布のバックアップ ジョブをすべてのレプリカに構成し、出力先をレプリカ以外の同じ共有フォルダーにそろえる。バックアップはプライマリ レプリカだけで実行する。複製先のサーバーは、可用性グループにもそのクラスターにも参加させない。グループ内でフェールオーバーした後も、ログが届くことを確認する。
 finding.dag-partner-at-other-site:
-  name: {en: The only DAG partner is at the other site, ja: DAG の引き継ぎ先が別サイトにしかない構成}
-  en: With one member at this site, the failure or maintenance of that server moves all mailboxes across the line, and a failure can lose the logs that had not arrived there.
+  name: {en: The only DAG partner is at the other site, ja: DAG のフェールオーバー先が別サイトにしかない構成}
+  en: With one member at this site, the failure or maintenance of that server moves all mailboxes across the WAN link, and a failure can lose the logs that had not arrived there.
   ja: このサイトのメンバーが 1 台のため、そのサーバーの障害や保守のたびに、すべてのメールボックスが回線越しに別サイトへ切り替わる。障害時には、未転送のログが失われるおそれもある。
   remedy:
     en: Run two members at this site.
@@ -268,7 +268,7 @@ task.relay-to-both-dhcp-servers:
   ja: すべての DHCP リレーに両方のサーバーを登録し、DNS 更新用の資格情報をそろえる。設定しないと、障害時に残ったサーバーへ要求が届かないか、名前を更新できない。両方に静的 IP アドレスを設定し、時刻の差を 1 分以内に保つ。
 task.plan-storage-replica-volumes:
   name: {en: Plan the volumes for Storage Replica, ja: 記憶域レプリカのボリュームの計画}
-  en: Create both volumes with `New-Partition`, because `New-Volume` may round their sizes differently. Leave memory free for the first copy. To extend a volume later, set `Set-SRGroup -AllowVolumeResize $true` first; it cannot shrink.
+  en: Create both volumes with `New-Partition`, because `New-Volume` may round their sizes differently. Leave memory free for the initial replication. To extend a volume later, set `Set-SRGroup -AllowVolumeResize $true` first; it cannot shrink.
   ja: "`New-Volume` はサイズを丸めることがあるため、両側のボリュームは `New-Partition` で作成する。初期同期に備えて、空きメモリを確保する。拡張するときは、先に `Set-SRGroup -AllowVolumeResize $true` を設定する。縮小はできない。"
 task.set-linux-block-size:
   name: {en: Use small blocks for the disks of Linux VMs, ja: Linux 用ディスクのブロック サイズの設定}
@@ -315,8 +315,8 @@ finding.no-checkpoints-of-controllers:
     ja: その場合の復元には、システム状態のバックアップだけを使用する。
 task.keep-a-controller-outside:
   name: {en: Keep a domain controller outside the cluster, ja: クラスター外のドメイン コントローラーの設置}
-  en: Run domain controllers that depend neither on this cluster nor on its storage, on physical servers or on hosts outside it; Microsoft asks for at least two. Keep them online and reachable from the hosts, including through DNS. After a complete shutdown, start them before the cluster.
-  ja: このクラスターにもそのストレージにも依存しないドメイン コントローラーを、物理サーバーまたはクラスター外のホストで稼働させる。Microsoft は 2 台以上を求めている。常時稼働させ、DNS を含めてホストから接続できるようにする。全停止の後は、クラスターより先に起動する。
+  en: Run domain controllers that depend neither on this cluster nor on its storage, on physical servers or on hosts outside it; Microsoft recommends at least two. Keep them online and reachable from the hosts, including through DNS. After a complete shutdown, start them before the cluster.
+  ja: このクラスターにもそのストレージにも依存しないドメイン コントローラーを、物理サーバーまたはクラスター外のホストで稼働させる。Microsoft は 2 台以上を推奨している。常時稼働させ、DNS を含めてホストから接続できるようにする。全停止の後は、クラスターより先に起動する。
 task.take-controller-time-from-domain:
   name: {en: Synchronize domain controllers with the domain hierarchy, ja: ドメイン コントローラーの時刻の同期元}
   en: Clear "Time synchronization" under Integration Services in the settings of these VMs, and give the PDC emulator of the forest root an accurate time source.
@@ -335,7 +335,7 @@ task.manage-without-vmm:
   ja: フェールオーバー クラスター マネージャーと PowerShell を、このクラスターの外でも使用できるようにする。VMM またはそのデータベースをこのクラスター上で稼働させる場合は、その仮想マシンの優先度を「高」に設定する。
 finding.one-machine-of-several:
   name: {en: Only one VM for several servers, ja: 複数サーバーの構成に対する仮想マシンの不足}
-  en: This deployment needs several servers, but the design allows only one VM, and nothing can take over for it.
+  en: This deployment needs several servers, but the design allows only one VM, so it cannot fail over.
   ja: 複数のサーバーが必要な構成であるが、仮想マシンを 1 台しか使用できず、処理を引き継ぐサーバーがない。
   remedy:
     en: Allow at least two, on different hosts.
@@ -346,7 +346,7 @@ finding.another-deployment:
   ja: "{guidance}計画中の構成では復旧が間に合わない場合に、この構成を検討する。"
 task.set-up-own-copy:
   name: {en: Set up the product's own replication, ja: アプリケーション独自の複製の設定}
-  en: Set up the product on the servers that hold the copy, and rehearse how to redirect users to them when the others fail.
+  en: Set up the product on the servers that hold the replica, and rehearse how to redirect users to them when the others fail.
   ja: 複製先にこの製品を構築する。複製元が停止したときに、利用者の接続先を切り替える手順を訓練しておく。
 finding.replica-stated-for-product:
   name: {en: Published information on Hyper-V Replica, ja: Hyper-V レプリカに関する公開情報}
@@ -475,7 +475,7 @@ finding.oracle-licences-across-hosts:
     ja: 発注前に対象範囲を書面で確認するか、データベース専用のホストを用意する。
 need.quorum-without-the-directory: {en: a quorum that needs no domain controller, ja: ドメイン コントローラーに依存しないクォーラム}
 finding.witness-needs-controller:
-  name: &witness-in-a-circle {en: The witness depends on the controllers in the cluster, ja: クラスター内のドメイン コントローラーに依存するクォーラム監視}
+  name: &witness-in-a-circle {en: The witness needs domain controllers in the cluster, ja: クラスター内のドメイン コントローラーに依存するクォーラム監視}
   en: After a shutdown, the file share witness cannot be reached until a domain controller runs, so half of the hosts may not suffice to start the cluster.
   ja: 全体の停止後は、ドメイン コントローラーが起動するまでファイル共有監視に接続できないため、半数のホストだけではクラスターを起動できないおそれがある。
   remedy:

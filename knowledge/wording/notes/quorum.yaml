@@ -104,7 +104,7 @@ task.validate-quorum:
   ja: '`Get-ClusterQuorum` で構成を確認し、`Test-Cluster` でクォーラム構成を検証する。本番稼働の前と、ノードやストレージを変更するたびに実施する。'
 task.balance-votes:
   name: {en: Distribute the votes over both locations, ja: 2 か所の票の配分}
-  en: If the cluster is to fail over automatically, place the same number of nodes at both locations. If operators switch over by hand, set `NodeWeight` of the nodes at the backup location to 0. Give these nodes their votes back if the primary location stays down for long.
+  en: If the cluster is to fail over automatically, place the same number of nodes at both locations. If operators fail over manually, set `NodeWeight` of the nodes at the backup location to 0. Give these nodes their votes back if the primary location stays down for long.
   ja: クラスターを自動でフェールオーバーさせる場合は、両方の場所に同数のノードを配置する。運用担当者が手動で切り替える場合は、予備側のノードの `NodeWeight` を 0 にする。主となる場所の停止が長期化する場合は、予備側のノードに票を戻す。
 task.install-vote-hotfix:
   name: {en: Install the hotfix for node votes, ja: 票の設定に必要な修正プログラムの適用}
@@ -136,7 +136,7 @@ task.use-a-local-account:
   ja: 共有のあるデバイスに、書き込み権限を持つローカル アカウントを作成する。PowerShell の `Set-ClusterQuorum` で `-Credential` を指定し、ファイル共有監視を設定する。
 task.keep-the-witness-at-the-site:
   name: {en: Place the witness at the site itself, ja: クォーラム監視のサイト内への配置}
-  en: Put the witness share on a server or device at this site. At the head office or in the cloud it would be lost with the line.
+  en: Put the witness share on a server or device at this site. At the head office or in the cloud it would be lost with the WAN link.
   ja: クォーラム監視の共有は、このサイト内のサーバーまたは機器に置く。本社やクラウドに置くと、回線の障害時に使えなくなる。
 task.find-a-third-place:
   name: {en: Provide a third location for the witness, ja: クォーラム監視を置く 3 番目の場所の確保}

@@ -148,7 +148,7 @@ finding.guest-cluster-is-not-rolled:
     ja: ゲスト クラスターを新規に構築する計画を立てる。
 task.plan-move-to-a-supported-release:
   name: {en: Plan the migration to a supported release, ja: サポート期間内のバージョンへの移行計画}
-  en: Choose the release to migrate the hosts to, preferably the latest, and plan budget, date and method. Answer “Release to move to” to see the steps.
+  en: Choose the release to migrate the hosts to, preferably the latest, and plan budget, date and method. Answer “Target release” to see the steps.
   ja: ホストの移行先のバージョンを決め、予算、時期、方法を計画する。最新のバージョンが望ましい。「移行先のバージョン」に回答すると、手順が表示される。
 task.rolling-upgrade-1-prepare:
   name: {en: "Rolling upgrade, step 1: prepare", ja: "ローリング アップグレード 1: 準備"}

@@ -1,7 +1,7 @@
 # Findings and tasks on Hyper-V Replica and other second copies.
 finding.host-failure-switched-by-hand:
-  name: {en: Outage until an operator starts the replica, ja: レプリカを手動で起動するまで続く停止}
-  en: No cluster restarts these VMs when their host fails. A replica on another host takes over instead, but an operator has to start it.
+  name: {en: Outage until a manual failover, ja: 手動フェールオーバーまで続く停止}
+  en: No cluster restarts these VMs when their host fails. An operator has to fail over to a replica on another host.
   ja: ホストが故障しても、クラスターによる再起動は行われない。別のホストのレプリカで再開するが、運用担当者が起動する必要がある。
   remedy:
     en: Keep someone on call and rehearse the procedure, or build a host cluster.
@@ -82,8 +82,8 @@ finding.planned-failover-is-an-outage:
   en: For planned maintenance, Hyper-V Replica moves the VM without data loss, but it is down from its shutdown until it has started at the other side.
   ja: 計画的な保守では、Hyper-V レプリカによりデータを失わずに切り替えられる。ただし、シャットダウンしてから相手側で起動するまで、仮想マシンは停止する。
 finding.normal-health-allows-delay:
-  name: {en: Normal health does not guarantee the tolerated loss, ja: 「正常」では保証されない RPO}
-  en: Replication health stays Normal with up to 20 % of the cycles missed and the last one up to 60 minutes old. This may exceed the tolerated data loss, so also monitor the time of the last synchronization.
+  name: {en: Normal health does not guarantee the RPO, ja: 「正常」では保証されない RPO}
+  en: Replication health stays Normal with up to 20 % of the cycles missed and the last one up to 60 minutes old. This may exceed the RPO, so also monitor the time of the last synchronization.
   ja: レプリケーションの正常性は、失敗した転送が 20 % 以下で、最後の同期から 60 分未満であれば「正常」のままである。この場合でも、RPO を超えていることがあるため、最終同期時刻も監視する。
 finding.resynchronization-in-off-peak-hours:
   name: {en: Resynchronization in off-peak hours, ja: 利用の少ない時間帯の再同期}
@@ -104,8 +104,8 @@ finding.no-address-injection:
     en: Use DHCP, a script, or a subnet that both sites share.
     ja: DHCP、スクリプト、両サイトで共有するサブネットのいずれかで対応する。
 finding.loss-without-margin:
-  name: {en: No margin in the tolerated data loss, ja: 余裕のない RPO}
-  en: The replication interval is within the tolerated data loss, but twice the interval is not. As a rule of thumb, up to two intervals can be lost. Choose a shorter interval, or agree on the risk.
+  name: {en: No margin in the RPO, ja: 余裕のない RPO}
+  en: The replication interval is within the RPO, but twice the interval is not. As a rule of thumb, up to two intervals can be lost. Choose a shorter interval, or agree on the risk.
   ja: レプリケーション間隔は RPO 以下であるが、間隔 2 回分では RPO を超える。経験値では、最大で間隔 2 回分の損失を見込む。より短い間隔を選択するか、リスクについて合意する。
 task.rehearse-test-failover:
   name: {en: Rehearse the test failover, ja: テスト フェールオーバーの訓練}
@@ -145,11 +145,11 @@ task.plan-names-after-failover:
   ja: フェールオーバー後に DNS レコードを変更する担当者を決め、レコードの TTL を短くしておく。サイト全体の停止時にも、DNS を使用できるようにする。
 finding.only-written-data-survives:
   name: {en: Only written data is kept after a failover, ja: フェールオーバー後に残る書き込み済みデータ}
-  en: No data loss is tolerated. Data written to disk is kept, but data that is only in memory or not committed is lost when the VM or role restarts.
+  en: The RPO is zero. Data written to disk is kept, but data that is only in memory or not committed is lost when the VM or role restarts.
   ja: データ損失は許容されていない。ディスクに書き込み済みのデータは残るが、仮想マシンや役割が再起動すると、メモリ上のデータや未コミットの処理は失われる。
 finding.synchronous-commit-can-lapse:
   name: {en: Data can be lost while synchronous commit is interrupted, ja: 同期コミットの中断中にデータを失うおそれ}
-  en: No data loss is tolerated. But if the synchronous secondary does not respond for 10 seconds (default), the primary commits alone, and a failure during this time can lose that data.
+  en: The RPO is zero. But if the synchronous secondary does not respond for 10 seconds (default), the primary commits alone, and a failure during this time can lose that data.
   ja: データ損失は許容されていない。ただし、同期コミットのセカンダリが 10 秒 (既定値) 応答しないと、プライマリは単独でコミットを続ける。その間に障害が発生すると、単独でコミットしたデータが失われるおそれがある。
   remedy:
     en: Raise an alert whenever the secondary is not synchronized.
@@ -160,14 +160,14 @@ finding.commits-can-demand-a-secondary:
   ja: '`REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT` を 1 以上にすると、プライマリは単独ではコミットしない。ただし、セカンダリの数が足りない間は、データベースを更新できない。'
 finding.dag-may-lose-logs:
   name: {en: A DAG may lose its last logs, ja: DAG の最後のログの損失}
-  en: No data loss is tolerated. But unless it is set to Lossless, a DAG may mount a copy whose last logs are missing.
+  en: The RPO is zero. But unless it is set to Lossless, a DAG may mount a copy whose last logs are missing.
   ja: データ損失は許容されていない。ただし、Lossless 以外の設定では、DAG が、最後のログが欠けたコピーを自動でマウントすることがある。
   remedy:
     en: Set it to Lossless, and accept that a database then waits for its logs.
     ja: Lossless に設定し、ログがそろうまでデータベースがマウントされないことを許容する。
 task.set-synchronous-commit:
   name: {en: Set synchronous commit, ja: 同期コミットの設定}
-  en: No data loss is tolerated, so set both replicas to synchronous commit with automatic failover. With asynchronous commit, data can be lost and failover is manual only. Measure how much waiting for the other replica slows down commits, especially between sites.
+  en: The RPO is zero, so set both replicas to synchronous commit with automatic failover. With asynchronous commit, data can be lost and failover is manual only. Measure how much waiting for the other replica slows down commits, especially between sites.
   ja: データ損失が許容されないため、両方のレプリカに同期コミットと自動フェールオーバーを設定する。非同期コミットでは、データが失われることがあり、フェールオーバーも手動に限られる。コミット時に相手の応答を待つ遅延を測定する。サイト間では特に注意する。
 task.choose-mount-dial:
   name: {en: Choose when a DAG mounts a copy, ja: DAG のマウント条件の選択}
@@ -191,14 +191,14 @@ task.plan-mail-relay-in-azure:
   ja: Azure へのフェールオーバー後に Exchange Server が外部ドメインへメールを送信できるよう、SMTP リレーを用意する。
 finding.dhcp-in-azure:
   name: {en: DHCP server in Azure, ja: Azure 上の DHCP サーバー}
-  en: Microsoft does not support the DHCP role on an Azure network, so the copy starts but may serve no clients.
-  ja: Microsoft は Azure のネットワークでの DHCP の役割をサポートしていないため、複製は起動してもクライアントに応答できないおそれがある。
+  en: Microsoft does not support the DHCP role on an Azure network, so the replica starts but may serve no clients.
+  ja: Microsoft は Azure のネットワークでの DHCP の役割をサポートしていないため、レプリカは起動してもクライアントに応答できないおそれがある。
   remedy:
     en: Keep a DHCP server at another site, or leave it out of the recovery if no clients there need it.
     ja: DHCP サーバーを別のサイトに置くか、災害時に不要であれば復旧の対象から除外する。
 finding.azure-does-not-extend-a-replica:
   name: {en: Azure Site Recovery cannot extend Hyper-V Replica, ja: Hyper-V レプリカと併用できない Azure Site Recovery}
-  en: Azure Site Recovery cannot extend Hyper-V Replica, so a VM is copied either to another host or to Azure.
+  en: Azure Site Recovery cannot extend Hyper-V Replica, so a VM is replicated either to another host or to Azure.
   ja: Azure Site Recovery は Hyper-V レプリカと併用できないため、仮想マシンの複製先は別のホストか Azure のどちらかになる。
   remedy:
     en: Use a host cluster with Site Recovery, or the replica with an off-site backup.
@@ -208,9 +208,9 @@ finding.no-site-recovery-between-sites:
   en: The hosts are managed by VMM, but Azure Site Recovery can no longer be set up between two of your own sites. Use Hyper-V Replica with your own scripts, or replicate to Azure.
   ja: ホストを VMM で管理しているが、自社のサイト間のレプリケーションに Azure Site Recovery を新規に構成することはできない。Hyper-V レプリカと独自のスクリプトを使用するか、Azure へレプリケートする。
 finding.replica-on-an-older-release:
-  name: {en: Copies may not start on the older hosts, ja: 古いホストで複製を起動できないおそれ}
-  en: By default, new VMs get the latest configuration version of their host, which the older hosts at the other side do not support. Their copies would not start there.
-  ja: 新しい仮想マシンは、既定ではホストの最新の構成バージョンで作成される。複製先の古いバージョンのホストはこれに対応していないため、複製を起動できない。
+  name: {en: Replicas may not start on the older hosts, ja: 古いホストでレプリカを起動できないおそれ}
+  en: By default, new VMs get the latest configuration version of their host, which the older hosts at the other side do not support. Their replicas would not start there.
+  ja: 新しい仮想マシンは、既定ではホストの最新の構成バージョンで作成される。複製先の古いバージョンのホストはこれに対応していないため、レプリカを起動できない。
   remedy:
     en: Create the VMs in a configuration version that both sides support, or use the same or a later release at the other side.
     ja: 両側のホストが対応する構成バージョンで仮想マシンを作成するか、複製先のホストを同じバージョンまたは新しいバージョンにすれば、この問題は起こらない。
@@ -224,10 +224,10 @@ finding.replica-between-standalone-hosts:
   ja: どちらのサイトにも、ホスト クラスターがない。Hyper-V レプリカは災害対策になるが、どちらのサイトでも高可用性は確保できない。
 finding.replication-in-the-clear:
   name: {en: Replication between the sites is not encrypted, ja: 暗号化されないサイト間のレプリケーション}
-  en: With Kerberos, the contents of the disks travel over HTTP, readable for anyone with access to the line.
+  en: With Kerberos, the contents of the disks travel over HTTP, readable for anyone with access to the WAN link.
   ja: Kerberos 認証では、ディスクの内容が HTTP で送られるため、回線上で読み取られるおそれがある。
   remedy:
-    en: Use certificates (HTTPS), unless the line itself is encrypted.
+    en: Use certificates (HTTPS), unless the WAN link itself is encrypted.
     ja: 回線自体を暗号化している場合を除き、証明書ベースの認証 (HTTPS) を使用する。
 finding.replica-broker-without-a-domain:
   name: {en: The Replica Broker may not work without a domain, ja: ドメインなしではレプリカ ブローカーが動作しないおそれ}
@@ -271,15 +271,15 @@ finding.third-place-lags-behind:
   en: At the third site, data of up to both replication intervals together may be missing, and there are no application-consistent recovery points.
   ja: 3 つ目の拠点では、2 段階のレプリケーション間隔を合計した時間分のデータが失われるおそれがある。アプリケーション整合性のある回復ポイントは作成できない。
 finding.third-place-before-reversal:
-  name: {en: Reversing replication may stop the third copy, ja: 反転により 3 つ目の拠点への複製が止まるおそれ}
+  name: {en: Reversing replication may stop extended replication, ja: 反転により 3 つ目の拠点への複製が止まるおそれ}
   en: After a failover to the replica site, do not reverse replication immediately.
   ja: レプリカ サイトへのフェールオーバーの直後には、レプリケーションを反転しない。
   remedy:
     en: A primary replicates to only one server, so decide in the plan whether that is the third site or the old primary.
     ja: プライマリのレプリケート先は 1 か所に限られるため、3 つ目の拠点と元のプライマリのどちらにするかを、事前に決めておく。
 finding.third-place-loses-more:
-  name: {en: Data loss at the third site above the tolerated value, ja: 許容値を超える 3 つ目の拠点のデータ損失}
-  en: The tolerated data loss in a disaster is met only at the replica site. Replication to the third site runs every 5 minutes at most.
+  name: {en: RPO exceeded at the third site, ja: RPO を超える 3 つ目の拠点のデータ損失}
+  en: The disaster RPO is met only at the replica site. Replication to the third site runs every 5 minutes at most.
   ja: 災害時の RPO を満たせるのは、レプリカ サイトだけである。3 つ目の拠点へのレプリケーション間隔は、最短でも 5 分である。
   remedy:
     en: Agree on a separate objective for the loss of both other sites.
@@ -322,7 +322,7 @@ task.run-replica-capacity-planner:
   ja: 現在のホストで Hyper-V レプリカの Capacity Planner を実行し、結果に基づいて、回線の帯域幅とストレージの容量を決める。
 task.watch-replication-health:
   name: {en: Monitor the replication, ja: レプリケーションの監視}
-  en: Monitor the replication health and the time of the last synchronization; `Measure-VMReplication` shows both. Set alerts for when the health is not Normal, and when the last synchronization is older than the tolerated data loss.
+  en: Monitor the replication health and the time of the last synchronization; `Measure-VMReplication` shows both. Set alerts for when the health is not Normal, and when the last synchronization is older than the RPO.
   ja: レプリケーションの正常性と最終同期時刻を監視する。どちらも `Measure-VMReplication` で確認できる。正常性が「正常」でなくなったときと、最終同期からの経過時間が RPO を超えたときに、担当者へ通知するように設定する。
 task.repeat-settings-on-the-replica:
   name: {en: Apply setting changes to the replica, ja: レプリカへの設定変更の反映}
@@ -392,29 +392,29 @@ finding.recovery-site-of-one-host:
     en: Accept that for the time until the main site is back, or build a cluster of two hosts.
     ja: 被災したサイトの復旧までこれを許容するか、ホスト 2 台のクラスターを構成する。
 finding.shared-disks-not-copied:
-  name: {en: "Shared disks outside the copy", ja: "複製の対象外となる共有ディスク"}
-  en: The replication product is taken to copy no VHD Set or shared VHDX, so the guest cluster would have no data at the other end.
+  name: {en: "Shared disks are not replicated", ja: "複製の対象外となる共有ディスク"}
+  en: The replication product is assumed to replicate no VHD Set or shared VHDX, so the guest cluster would have no data at the other end.
   ja: 複製製品は VHD セットと共有 VHDX を複製しないものとしたため、複製先ではゲスト クラスターのデータがない状態になる。
   remedy:
     en: Replicate the data in another way, or have the vendor confirm that the product copies shared disks.
     ja: データを別の方式で複製するか、共有ディスクを複製できることをベンダーに確認する。
 finding.further-copies-unconfirmed:
-  name: {en: "Earlier states and third copies are not checked", ja: "過去の時点と 3 つ目の複製は未確認"}
-  en: Earlier states or a copy at a third site are required. With another vendor's product they are neither checked nor sized.
+  name: {en: "Recovery points and third sites are not checked", ja: "過去の時点と 3 つ目の複製は未確認"}
+  en: Recovery points or a replica at a third site are required. With another vendor's product they are neither checked nor sized.
   ja: 過去の時点への復元、または 3 つ目の拠点への複製が要件にある。他社製品の場合、これらは判定にもサイジングにも含まれない。
   remedy:
     en: Have the vendor confirm them, and add the space that they take.
     ja: ベンダーに対応を確認し、必要な容量を追加する。
 finding.product-rules-out-copied-machines:
-  name: {en: "The product rules out copies of its VMs", ja: "仮想マシンの複製がサポートされない製品"}
-  en: The product supports neither Hyper-V Replica nor copied volumes, and another vendor's copy also takes its VMs back in time.
+  name: {en: "The product rules out replicas of its VMs", ja: "仮想マシンの複製がサポートされない製品"}
+  en: The product supports neither Hyper-V Replica nor replicated volumes, and another vendor's replica also takes its VMs back in time.
   ja: この製品は、Hyper-V レプリカもボリュームの複製もサポートしない。他社製品の複製でも、仮想マシンは過去の時点に戻る。
   remedy:
     en: Use the product's own replication, or restore it from a backup.
     ja: 製品独自の複製機能を使用するか、バックアップから復元する。
 finding.copied-machines-unconfirmed:
-  name: {en: "Copies of these VMs are not documented", ja: "仮想マシンの複製のサポートが未確認"}
-  en: Each VM is copied at a time of its own, so the members may not fit together when they start. No statement of support was found.
+  name: {en: "Replicas of these VMs are not documented", ja: "仮想マシンの複製のサポートが未確認"}
+  en: Each VM is replicated at a different time, so the members may be inconsistent when they start. No statement of support was found.
   ja: 仮想マシンごとに複製の時点が異なるため、起動時にメンバー間で整合しないおそれがある。サポートを明記した資料は確認できていない。
   remedy:
     en: Have both vendors confirm it and test it, or use the product's own replication.
@@ -424,8 +424,8 @@ task.copy-by-another-vendor:
   en: Follow the vendor's guide, and have the supported releases and the licences confirmed. Put the management server where it survives the source, add space for restore points, monitor that each run ends within its interval, and rehearse the failover.
   ja: ベンダーの手順書に従って構成し、対応バージョンとライセンスを確認する。管理サーバーは複製元が停止しても使用できる場所に置き、復元ポイント用の容量を追加する。毎回の転送が間隔内に完了することを監視し、切り替えを訓練する。
 finding.raw-disks-not-copied:
-  name: {en: Raw disks outside the copy, ja: 複製の対象外となる RAW ディスク}
-  en: The inventory lists raw disks, and the copy holds only virtual hard disks.
+  name: {en: Raw disks are not replicated, ja: 複製の対象外となる RAW ディスク}
+  en: The inventory lists raw disks, and the replica holds only virtual hard disks.
   ja: 仮想マシンの一覧に RAW ディスクがあるが、複製されるのは仮想ハード ディスクだけである。
   remedy:
     en: Move their data into virtual hard disks, or replicate it between matching arrays at both sites.

@@ -352,7 +352,7 @@ finding.dfs-member-in-host-backup:
     ja: これらのファイル サーバーは、ゲスト OS 内でバックアップし、復元する。
 finding.backup-breaks-log-shipping:
   name: {en: Log backups by a backup product stop log shipping, ja: バックアップ製品のログ バックアップによるログ配布の停止}
-  en: If the backup also saves or truncates the transaction log, the copy misses a log and falls behind.
+  en: If the backup also saves or truncates the transaction log, the secondary lacks a log and falls behind.
   ja: バックアップでトランザクション ログも保存したり切り捨てたりすると、複製先に必要なログが欠け、複製が更新されなくなる。
   remedy:
     en: For these databases, turn off log backups everywhere but in log shipping.
@@ -378,10 +378,10 @@ finding.backup-stops-replication:
     ja: レプリカは、バックアップの対象から除く。
 finding.iscsi-disks-not-copied:
   name: {en: iSCSI disks of the guests are not replicated, ja: ゲスト OS の iSCSI ディスクが複製されない}
-  en: Guests at this site connect to iSCSI storage, but no system says that it does. The copy holds only virtual hard disks, so after a disaster a VM with such disks would start without their data.
+  en: Guests at this site connect to iSCSI storage, but no system says that it does. The replica holds only virtual hard disks, so after a disaster a VM with such disks would start without their data.
   ja: このサイトではゲスト OS から iSCSI ストレージに接続するが、どのシステムが該当するかは回答されていない。複製されるのは仮想ハード ディスクだけであり、該当する仮想マシンは、被災後にそのデータがない状態で起動する。
   remedy:
-    en: State which VMs hold them.
+    en: Specify which VMs hold them.
     ja: どの仮想マシンが該当するかを確認する。
 finding.iscsi-disks-not-in-host-backup:
   name: {en: iSCSI disks of the guests are not backed up, ja: ゲスト OS の iSCSI ディスクがバックアップされない}
@@ -473,8 +473,8 @@ finding.backup-older-than-tombstone-lifetime:
     en: Require no older restore of the domain controllers, or raise the tombstone lifetime first.
     ja: ドメイン コントローラーにはそれより前への復元を求めないか、先に有効期間を延長する。
 finding.outside-disks-not-copied:
-  name: {en: Disks outside the copy, ja: 複製の対象外となるディスク}
-  en: The copy holds only virtual hard disks, so the VM would start without the data on its other disks.
+  name: {en: Some disks are not replicated, ja: 複製の対象外となるディスク}
+  en: The replica holds only virtual hard disks, so the VM would start without the data on its other disks.
   ja: 複製されるのは仮想ハード ディスクだけであるため、仮想マシンは他のディスクのデータがない状態で起動する。
   remedy:
     en: Move that data into virtual hard disks, or replicate it between matching arrays at both sites.
@@ -489,7 +489,7 @@ finding.backup-server-on-protected-hosts:
     ja: これらのホストの外部に配置し、専用のアカウントで管理する。
 finding.virtual-san-beyond-what-is-known:
   name: {en: "A virtual SAN beyond what is judged", ja: "判定の範囲を超える仮想 SAN"}
-  en: The virtual SAN has more hosts than are judged, or stands in two locations. Its behaviour then depends on the product.
+  en: The virtual SAN has more hosts than are judged, or spans two locations. Its behaviour then depends on the product.
   ja: 仮想 SAN のホスト数が判定の範囲を超えているか、ホストが 2 か所に分かれている。この場合の動作は、製品による。
   remedy:
     en: Have the vendor confirm the layout and its failures, and test them.

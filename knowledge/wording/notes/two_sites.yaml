@@ -60,7 +60,7 @@ finding.one-place-of-two:
   en: A disaster that hits both locations, or an error that is replicated, affects all copies in this cluster.
   ja: 両方の建物に及ぶ災害や、誤操作によるデータの削除は、建物間の複製では防げない。
   remedy:
-    en: Keep a backup, and a copy at a distant site.
+    en: Keep a backup, and a replica at a distant site.
     ja: バックアップと、遠隔地の複製を用意する。
 finding.validation-of-asymmetric-storage:
   name: {en: Expected errors in cluster validation, ja: 検証で想定されるエラー}
@@ -155,7 +155,7 @@ task.keep-to-one-volume:
   ja: Standard エディションでは、保護する仮想マシンをすべて 2 TB 以下の 1 つのボリュームに置く。ほかのボリュームはレプリケートされない。
 task.ask-the-storage-vendor:
   name: {en: Ask the storage vendor, ja: ストレージ ベンダーへの確認}
-  en: Ask the vendor to confirm in writing that storage replication and failover are supported with failover clusters on this release and over this distance, and how to test them. Ask whether automatic failover needs an arbiter, and where it has to stand.
+  en: Ask the vendor to confirm in writing that storage replication and failover are supported with failover clusters on this release and over this distance, and how to test them. Ask whether automatic failover needs an arbiter, and where it has to run.
   ja: 使用する Windows Server のバージョンのフェールオーバー クラスターで、この距離でのストレージのレプリケーションとフェールオーバーがサポートされることと、そのテスト方法を、書面でベンダーに確認する。自動切り替えにアービターが必要かどうかと、その設置場所も確認する。
 task.define-places-as-sites:
   name: {en: Define the locations as sites in the cluster, ja: クラスターのサイトの定義}
@@ -166,8 +166,8 @@ task.plan-addresses-in-both-places:
   en: 'If the locations have different subnets, decide how a VM gets an IP address that works in the other one: DHCP, a script, or a network device that hides the change. Plan for DNS and its caches too, and test both with a failover.'
   ja: 2 か所のサブネットが異なる場合は、仮想マシンがもう一方の場所で使用する IP アドレスの割り当て方法 (DHCP、スクリプト、アドレスの変更を吸収するネットワーク機器) を決める。DNS とそのキャッシュへの影響も考慮し、フェールオーバーのテストで確認する。
 task.keep-copies-apart:
-  name: {en: Distribute the copies over both locations, ja: 複製の 2 か所への分散配置}
-  en: Put the servers with the copies in both locations, and make sure that the remaining ones have a majority of the votes if either location fails.
+  name: {en: Distribute the replicas over both locations, ja: 複製の 2 か所への分散配置}
+  en: Put the servers with the replicas in both locations, and make sure that the remaining ones have a majority of the votes if either location fails.
   ja: 複製を持つサーバーを 2 か所に分けて配置する。どちらの場所が停止しても、残ったサーバーが過半数の票を持つようにする。
 task.install-campus-update:
   name: {en: Update all nodes for the campus cluster, ja: キャンパス クラスター用の更新プログラムの適用}
@@ -179,7 +179,7 @@ task.define-rooms-as-racks:
   ja: '`Enable-ClusterStorageSpacesDirect` を実行する前に、`Set-ClusterFaultDomain` で場所ごとに 1 つ、合計 2 つのラックを定義する。実行後に `Get-StoragePool` で、プールの障害ドメインの単位が StorageRack であることを確認する。'
 task.copy-by-log-shipping:
   name: {en: Set up log shipping, ja: ログ配布の構成}
-  en: Set up the backup, copy and restore jobs and monitor them. Rehearse putting the copy into service.
+  en: Set up the backup, copy and restore jobs and monitor them. Rehearse the manual failover.
   ja: バックアップ、コピー、復元の各ジョブを構成し、実行結果を監視する。複製への切り替え手順を訓練しておく。
 task.copy-by-dfs-replication:
   name: {en: Set up DFS Replication, ja: DFS レプリケーションの構成}
@@ -230,23 +230,23 @@ task.confirm-latency-with-s2d-cache:
   en: If the pools have cache drives, Storage Replica slows I/O more than expected, and Microsoft does not recommend the combination. Check before ordering that the systems tolerate this, or use flash drives only, with the logs on the faster ones.
   ja: プールにキャッシュ ドライブがある場合は、記憶域レプリカによる I/O の遅延が想定以上に増えるため、Microsoft はこの組み合わせを推奨していない。システムが遅延を許容できることを発注前に確認するか、フラッシュ ドライブだけで構成し、高速な側にログを置く。
 finding.copy-may-be-in-the-clear:
-  name: {en: The copy to the other site may travel unencrypted, ja: サイト間の複製が暗号化されないおそれ}
+  name: {en: Replication to the other site may be unencrypted, ja: サイト間の複製が暗号化されないおそれ}
   en: This design does not encrypt the data on its way to the other site.
   ja: この設計には、もう一方のサイトに送るデータの暗号化が含まれていない。
   remedy:
-    en: Turn on encryption in the replication, unless the line itself is encrypted.
+    en: Turn on encryption in the replication, unless the WAN link itself is encrypted.
     ja: 回線自体を暗号化している場合を除き、レプリケーションの暗号化を有効にする。
 task.confirm-the-copy-is-encrypted:
-  name: {en: Make sure that the copy is encrypted, ja: 複製の通信の暗号化の確認}
-  en: Check that the product which makes this copy encrypts its traffic, and turn that on if it does not. Where it cannot, encrypt the line.
+  name: {en: Make sure that replication is encrypted, ja: 複製の通信の暗号化の確認}
+  en: Check that the replication product encrypts its traffic, and turn that on if it does not. Where it cannot, encrypt the WAN link.
   ja: 複製を行う製品が通信を暗号化することを確認し、無効であれば有効にする。暗号化できない場合は、回線を暗号化する。
 task.encrypt-the-copy:
-  name: {en: Encrypt the copy between the sites, ja: サイト間の複製の暗号化}
-  en: For Storage Replica use `New-SRPartnership -EnableEncryption`, for log shipping an encrypted share, and for a storage system the method of its vendor. Otherwise encrypt the line.
+  name: {en: Encrypt replication between the sites, ja: サイト間の複製の暗号化}
+  en: For Storage Replica use `New-SRPartnership -EnableEncryption`, for log shipping an encrypted share, and for a storage system the method of its vendor. Otherwise encrypt the WAN link.
   ja: 記憶域レプリカでは `New-SRPartnership -EnableEncryption`、ログ配布では暗号化した共有、ストレージ装置ではベンダーが提供する方式を使用する。使用できない場合は、回線を暗号化する。
 task.choose-storage-replica-options:
   name: {en: Choose log and compression of Storage Replica, ja: 記憶域レプリカのログと圧縮の選択}
-  en: If both sides run Windows Server 2025, decide on the enhanced log (`-LogType Raw`) and on compression (`-EnableCompression`) before you run `New-SRPartnership`. The kind of log cannot be changed later. Do not order a smaller line for compression unless you have measured its effect.
+  en: If both sides run Windows Server 2025, decide on the enhanced log (`-LogType Raw`) and on compression (`-EnableCompression`) before you run `New-SRPartnership`. The kind of log cannot be changed later. Do not order a slower WAN link for compression unless you have measured its effect.
   ja: 両側が Windows Server 2025 の場合は、`New-SRPartnership` を実行する前に、拡張ログ (`-LogType Raw`) と圧縮 (`-EnableCompression`) を使用するかを決める。ログの種類は、後から変更できない。圧縮の効果を実測するまでは、回線の帯域幅を減らさない。
 finding.reads-stay-in-the-room:
   name: {en: Reads stay in the room, ja: 同じ場所のコピーからの読み取り}
@@ -254,20 +254,20 @@ finding.reads-stay-in-the-room:
   ja: 仮想マシンは、最も近い正常なコピー (通常は同じ場所のコピー) から読み取る。書き込みと修復は 2 か所の間の回線を通るため、帯域幅はこれらに合わせて見積もる。
 finding.active-arrays-unconfirmed:
   name: {en: Storage pair not confirmed for this protocol, ja: この接続方式でのアクティブ/アクティブ構成は未確認}
-  en: Storage that is writable at both locations is confirmed only for Fibre Channel and iSCSI, so this storage may not take over at the other location.
+  en: Storage that is writable at both locations is confirmed only for Fibre Channel and iSCSI, so this storage may not fail over to the other location.
   ja: アクティブ/アクティブのストレージ装置について確認できている接続方式は FC と iSCSI だけであり、この構成では、もう一方の場所へ切り替えられないおそれがある。
   remedy:
     en: Connect the hosts by one of these, or have the vendor confirm the protocol.
     ja: ホストを FC または iSCSI で接続するか、対応する接続方式をベンダーに確認する。
 finding.arbiter-in-second-building:
   name: {en: "Arbiter in one of the two buildings", ja: "一方の建物にあるアービター"}
-  en: Building 2 takes the arbiter with it. That the preferred storage system then goes on is documented by NetApp only.
+  en: The arbiter fails with building 2. That the preferred storage system then stays online is documented by NetApp only.
   ja: 建物 2 が停止すると、アービターも停止する。その場合に優先側の装置が処理を継続することは、NetApp の資料でしか確認できていない。
   remedy:
     en: Run the arbiter at a third location or in the cloud.
     ja: アービターを第 3 の拠点またはクラウドに置く。
 finding.arrays-wait-for-an-operator:
-  name: {en: No arbiter outlives building 1, ja: 建物 1 の停止時に使用できるアービターがない}
+  name: {en: No arbiter survives building 1, ja: 建物 1 の停止時に使用できるアービターがない}
   en: If building 1 is lost, the other storage system stays offline, and all VMs stop until an operator forces it online.
   ja: 建物 1 が停止すると、もう一方のストレージ装置はオフラインになり、担当者が強制的にオンラインにするまで、すべての仮想マシンが停止する。
   remedy:

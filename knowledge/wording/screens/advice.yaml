@@ -10,7 +10,7 @@ short.fewer-merits: {en: "for the first choice: {why}", ja: "第一候補を優�
 short.wish: {en: "possible, but another option was asked for", ja: 採用可能だが、希望または計画を優先}
 short.order: {en: "possible, but no requirement calls for it", ja: "採用可能だが、必要とする要件なし"}
 short.overridden: {en: "another option was taken as an approved exception", ja: "例外承認により別の選択肢を採用"}
-between: {en: "With the current answers, the verdict is between {low} and {high}.", ja: "現在の回答では、判定は「{low}」から「{high}」の間で確定していません。"}
+between: {en: "With the current answers, the result is between {low} and {high}.", ja: "現在の回答では、判定は「{low}」から「{high}」の間で確定していません。"}
 against: {en: Against, ja: 懸念点}
 in-favour: {en: For, ja: 利点}
 overruled: {en: Not followed, ja: 採用しなかった見解}

@@ -3,7 +3,7 @@ offer.title: {en: Review the change, ja: 変更内容の確認}
 offer.review: {en: Review change…, ja: 変更内容を確認…}
 offer.unchanged-yet: {en: Nothing has been changed yet., ja: 設計はまだ変更されていません。}
 offer.working: {en: Working out the result, ja: 変更後の結果を求めています}
-offer.loses: {en: This change takes protection away., ja: この変更では、失われる保護があります。}
+offer.loses: {en: This change removes protection., ja: この変更では、失われる保護があります。}
 offer.can-keep: {en: You can apply the change and keep the protection., ja: 保護を維持したまま変更を適用することもできます。}
 offer.table: {en: Before and after, ja: 変更前後の比較}
 offer.column.now: {en: Now, ja: 現在}

@@ -1,14 +1,14 @@
 # The last change and what followed. What is filled in ({...}) is escaped before.
 changes.line.unjudged: {en: Last change, ja: 直前の変更}
-changes.line.verdict: {en: "Last change: new verdict", ja: "直前の変更: 判定に影響"}
+changes.line.verdict: {en: "Last change: new result", ja: "直前の変更: 判定に影響"}
 changes.line.design: {en: "Last change: new design", ja: "直前の変更: 構成に影響"}
-changes.line.nothing: {en: "Last change: same verdict", ja: "直前の変更: 判定は同じ"}
+changes.line.nothing: {en: "Last change: same result", ja: "直前の変更: 判定は同じ"}
 changes.changed: {en: You changed, ja: 変更した内容}
 changes.followed: {en: What followed, ja: 設計への影響}
 changes.more: {en: "and {count} more", ja: "ほか {count} 件"}
 changes.answer: {en: "{what} ({names}): {was} → {now}", ja: "{what} ({names}): {was} → {now}"}
 changes.planned: {en: "{what} ({names}), planned: {was} → {now}", ja: "{what} ({names}) の変更後の値: {was} → {now}"}
-changes.confirmed: {en: "limits of {names} confirmed", ja: "{names}の許容値を確定"}
+changes.confirmed: {en: "recovery targets of {names} confirmed", ja: "{names}の復旧目標を確定"}
 changes.tier: {en: "{names} moved to the tier {now}", ja: "{names}の区分を「{now}」に変更"}
 changes.added: {en: "{names} added", ja: "{names}を追加"}
 changes.removed: {en: "{names} removed", ja: "{names}を削除"}

@@ -98,7 +98,7 @@ inventory.reassign-choose: {en: "Choose a table", ja: "表を選択"}
 inventory.left-out: {en: "Left out ({count})", ja: "除外した行 ({count} 件)"}
 inventory.reason: {en: "Reason", ja: "理由"}
 inventory.origin: {en: "File and line", ja: "ファイルと行番号"}
-inventory.take-back: {en: "Take back in", ja: "除外を取り消す"}
+inventory.take-back: {en: "Include again", ja: "除外を取り消す"}
 inventory.take-back-choose: {en: "Choose a VM", ja: "仮想マシンを選択"}
 update.choice: {en: "What is this list for?", ja: "この一覧の使い方"}
 update.existing: {en: "Update the open design", ja: "開いている設計を更新する"}

@@ -9,8 +9,8 @@ example.reference-design-2022: {en: "Reference design, main and DR site (2022)",
 example.sized-small-firm-2025: {en: Small firm with a branch (2025), ja: 支店のある小規模企業 (2025)}
 example.sized-campus-2025: {en: Campus with two server rooms (2025), ja: サーバー室が 2 つあるキャンパス (2025)}
 example.sized-vmware-exit-2025: {en: Leaving VMware with 300 VMs (2025), ja: VMware からの 300 台の移行 (2025)}
-example-shows.sized-small-firm-2025: {en: "Two hosts for eight VMs, and one at the branch for the copies.", ja: "仮想マシン 8 台をホスト 2 台で稼働させ、支店のホスト 1 台に複製します。"}
-example-shows.sized-campus-2025: {en: "One cluster over both rooms, and a database that is back within a minute.", ja: "2 つのサーバー室にまたがるクラスターと、1 分以内に復旧するデータベースの例です。"}
+example-shows.sized-small-firm-2025: {en: "Two hosts for eight VMs, and one at the branch for the replicas.", ja: "仮想マシン 8 台をホスト 2 台で稼働させ、支店のホスト 1 台に複製します。"}
+example-shows.sized-campus-2025: {en: "One cluster over both rooms, and a database that recovers within a minute.", ja: "2 つのサーバー室にまたがるクラスターと、1 分以内に復旧するデータベースの例です。"}
 example-shows.sized-vmware-exit-2025: {en: "From an inventory to the hosts and licences of two sites.", ja: "仮想マシンの一覧から、2 つのサイトのホストとライセンスを算出します。"}
 example-shows.reference-design-2022: {en: "A host cluster at each site, Hyper-V Replica between them, and all networks.", ja: "各サイトのホスト クラスター、サイト間の Hyper-V レプリカ、全ネットワークの構成を示します。"}
 clear: {en: Clear everything, ja: すべて消去}

@@ -11,6 +11,6 @@ progress.question: {en: "{title} ({place})", ja: "{title} ({place})"}
 progress.over: {en: No further answers are needed., ja: これ以上の回答は不要です。}
 progress.needless: {en: "Questions that cannot change the recommendation ({count})", ja: "推奨内容に影響しない質問 ({count} 問)"}
 progress.needless-about:
-  en: You can still answer them; verdicts, findings and tasks may change. Preferences and plans are not counted, because they can change the recommendation.
+  en: You can still answer them; results, findings and tasks may change. Preferences and plans are not counted, because they can change the recommendation.
   ja: 回答すると、判定、指摘事項、作業項目が変わることがあります。希望と計画は推奨内容を変えることがあるため、この数に含みません。
 progress.later: {en: "Questions that depend on other answers: {count}", ja: "ほかの回答によって必要になる質問: {count} 件"}

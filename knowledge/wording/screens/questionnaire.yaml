@@ -9,7 +9,7 @@ choose.link: {en: Answer for connection, ja: 回答するサイト間接続}
 all-of.workload: {en: Workloads, ja: ワークロード}
 whole: {en: Whole design, ja: 設計全体}
 title-block: {en: Title block of the rationale, ja: 基本設計書の表紙}
-environment: {en: Environment and house rules, ja: 環境と社内基準}
+environment: {en: Environment and policies, ja: 環境と設計方針}
 name-of.site: {en: Name of the site, ja: サイト名}
 name-of.workload: {en: Name of the workload, ja: ワークロード名}
 add.site: {en: Add a site, ja: サイトを追加}
@@ -53,7 +53,7 @@ set-aside: {en: "Your earlier answer \"{answer}\" does not fit the others. It is
 proposed-value: {en: "proposed: {value}", ja: "提案: {value}"}
 providers.none: {en: None, ja: なし}
 providers.help:
-  en: The workload is back no sooner than those chosen here. Workloads that depend on this one are not offered. Windows guests always depend on the domain controllers.
+  en: The workload cannot recover before those chosen here. Workloads that depend on this one are not offered. Windows guests always depend on the domain controllers.
   ja: 選択したワークロードが復旧するまで、このワークロードも復旧しないものとして判定します。このワークロードに依存しているものは選択できません。Windows のゲストは、常にドメイン コントローラーに依存するものとします。
 planned.value: {en: "Planned: {value}. The design is judged with this.", ja: "変更後の値: {value} (この値で判定します)"}
 planned.title: {en: Planned changes, ja: 計画した変更}

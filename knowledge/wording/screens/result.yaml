@@ -32,7 +32,7 @@ load.with-free-space: {en: with free space, ja: 空き領域を含む}
 load.unknown: {en: No figures to compare, ja: 比較する数値なし}
 download.rationale: {en: Download the rationale (Markdown), ja: 基本設計書をダウンロード (Markdown)}
 condition.confirm: {en: "Yes, confirm", ja: 確認済みにする}
-condition.confirm.what: {en: "State the following as fact. {presumed}.", ja: "次の内容を、確認済みの回答として記録します。{presumed}。"}
+condition.confirm.what: {en: "Record the following as confirmed. {presumed}.", ja: "次の内容を、確認済みの回答として記録します。{presumed}。"}
 condition.add.ad-domain-controller: {en: Add a domain controller, ja: ドメイン コントローラーを追加}
 condition.add.sql-server: {en: Add SQL Server, ja: SQL Server を追加}
 source.short: {en: "(source)", ja: "(出典)"}

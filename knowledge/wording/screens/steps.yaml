@@ -22,13 +22,13 @@ step.next: {en: Next, ja: 次へ}
 step.result: {en: Show the result, ja: 結果を表示}
 step.continue: {en: Answer what is missing, ja: 不足している項目に回答}
 step.machines: {en: "Which VMs will run here?", ja: どの仮想マシンを稼働させますか}
-step.machines.how: {en: "Add them by role and correct the typical sizes, or bring a list.", ja: 役割を選んで追加し、目安のサイズを実際の値に直してください。一覧の取り込みもできます。}
-step.machines.none: {en: "No VMs yet. Each button above adds a row; one row can stand for many VMs alike.", ja: 仮想マシンはまだありません。上のボタンで行を追加します。同じ構成の仮想マシンは、1 行にまとめて台数を指定できます。}
+step.machines.how: {en: "Add them by role and correct the typical sizes, or import a list.", ja: 役割を選んで追加し、目安のサイズを実際の値に直してください。一覧の取り込みもできます。}
+step.machines.none: {en: "No VMs yet. Each button above adds a row; one row can stand for identical VMs.", ja: 仮想マシンはまだありません。上のボタンで行を追加します。同じ構成の仮想マシンは、1 行にまとめて台数を指定できます。}
 step.machines.total: {en: "VMs: {count}. Sizes are for each VM. An empty count means one, plus any that its protection needs.", ja: "合計 {count} 台。サイズは 1 台あたりの値です。台数が空欄の場合は 1 台とし、冗長化に必要な分を追加します。"}
-step.locations: {en: "Where will the hosts stand?", ja: ホストをどこに設置しますか}
+step.locations: {en: "Where will the hosts be located?", ja: ホストをどこに設置しますか}
 step.locations.how: {en: A second building or a distant site lets VMs survive the loss of the first., ja: 別の建物や遠隔地のサイトがあると、被災時にも仮想マシンを復旧できます。}
 step.needs: {en: "How much downtime and data loss can you accept?", ja: 停止時間とデータ損失をどこまで許容できますか}
-step.needs.how: {en: "Choose or type the limits of each tier, then move the exceptions. Give an application the tier of its database.", ja: 区分ごとの許容値を選択または入力し、仮想マシンを振り分けます。アプリケーションとそのデータベースは、同じ区分にしてください。}
+step.needs.how: {en: "Set the RTO and RPO of each tier, then move the exceptions. Give an application the tier of its database.", ja: 区分ごとの復旧目標を選択または入力し、仮想マシンを振り分けます。アプリケーションとそのデータベースは、同じ区分にしてください。}
 step.fixed: {en: "What is already decided?", ja: すでに決まっている条件はありますか}
 step.fixed.how: {en: "Enter only what cannot change. The rest is proposed.", ja: 変更できない条件だけを入力してください。残りは提案します。}
 step.follow-up: {en: The questions that matter most, ja: 設計への影響が大きい質問}
@@ -37,7 +37,7 @@ step.needed: {en: Needed to judge the requirements, ja: 要件の判定に必要
 step.environment: {en: "Environment of {name} (Developer is for development and test only)", ja: "{name}の環境 (Developer は開発・検証専用)"}
 step.why.sql_edition: {en: Decides which protection the database can have and which licences you buy., ja: データベースの保護方式と、購入するライセンスが決まります。}
 step.why.clusters.by_source: {en: Each cluster that stays separate needs spare hosts of its own., ja: クラスターを分けると、それぞれに予備ホストが必要です。}
-step.why.daily_change_percent: {en: "Decides the bandwidth to the other site. Until it is stated, a wide range is assumed.", ja: 別のサイトへの回線に必要な帯域幅が決まります。未回答の間は、幅のある仮定で計算します。}
+step.why.daily_change_percent: {en: "Decides the bandwidth to the other site. If empty, a wide range is assumed.", ja: 別のサイトへの回線に必要な帯域幅が決まります。未回答の間は、幅のある仮定で計算します。}
 step.why.growth_percent: {en: "Without it, hosts and drives are sized for today's load only.", ja: 未回答の場合、現在の負荷だけでホストとドライブを選定します。}
 step.why.software_assurance.sql: {en: Can change the number of SQL Server licences several times over., ja: SQL Server のライセンス数が大きく変わる場合があります。}
 step.why.witness.azure: {en: A cloud witness saves a server for the quorum witness., ja: クラウド監視を使えれば、クォーラム監視用のサーバーが不要です。}
@@ -45,9 +45,9 @@ step.add-at: {en: Add VMs at, ja: 仮想マシンの追加先}
 deciding: {en: What decides the method, ja: 保護方式を左右する条件}
 deciding.none: {en: None, ja: なし}
 deciding.survive.maintenance: {en: "Which systems must keep running while a host is patched?", ja: ホストへの更新プログラムの適用中も、停止できないシステムはどれですか}
-deciding.survive.maintenance.how: {en: "Listed are the systems whose result this changes. While a VM restarts for updates of its guest OS, only a second VM can serve.", ja: 回答によって結果が変わるシステムだけを表示しています。ゲスト OS の更新による再起動中も稼働を続けるには、2 台目の仮想マシンが必要です。}
+deciding.survive.maintenance.how: {en: "Only affected systems are listed. While a VM restarts for updates of its guest OS, only a second VM can serve.", ja: 回答によって結果が変わるシステムだけを表示しています。ゲスト OS の更新による再起動中も稼働を続けるには、2 台目の仮想マシンが必要です。}
 deciding.survive.service: {en: "In which systems must a failed application be detected and recovered?", ja: アプリケーションの障害を検知して復旧する必要があるシステムはどれですか}
-deciding.survive.service.how: {en: "Listed are the systems whose result this changes. By default, a host cluster does not notice that a service inside a VM has stopped.", ja: 回答によって結果が変わるシステムだけを表示しています。ホスト クラスターは、既定では仮想マシン内のサービスの停止を検知しません。}
+deciding.survive.service.how: {en: "Only affected systems are listed. By default, a host cluster does not notice that a service inside a VM has stopped.", ja: 回答によって結果が変わるシステムだけを表示しています。ホスト クラスターは、既定では仮想マシン内のサービスの停止を検知しません。}
 deciding.disks: {en: "{name}: which shared disks can its guests reach?", ja: "{name}: ゲストから使用できる共有ディスクはどれですか"}
 step.typical: {en: typical, ja: 目安}
 step.pages: {en: Page, ja: ページ}
@@ -75,8 +75,8 @@ role.dynamics: {en: Dynamics, ja: Dynamics}
 role.more: {en: Add another product, ja: ほかの製品を追加}
 shared-load: {en: "{name}: do these servers share the load?", ja: "{name}: これらのサーバーで負荷を分散しますか"}
 shared-load.farm: {en: "Yes, they serve the same application", ja: はい (同じアプリケーションを提供)}
-shared-load.stateless: {en: "Yes, and they keep no data or sessions", ja: はい (データやセッションは保持しない)}
-shared-load.stateful: {en: "Yes, but each keeps some", ja: はい (各サーバーが保持する)}
+shared-load.stateless: {en: "Yes, and they are stateless", ja: はい (ステートレス)}
+shared-load.stateful: {en: "Yes, but each keeps data or sessions", ja: はい (各サーバーがデータやセッションを保持)}
 shared-load.standalone: {en: "No, each has its own job", ja: いいえ (用途はそれぞれ別)}
 column.name: {en: Name, ja: 名前}
 column.site: {en: Runs at, ja: 稼働サイト}
@@ -90,11 +90,11 @@ column.disk_gb: {en: Disk (GB), ja: ディスク (GB)}
 main-site: {en: Main site, ja: メイン サイト}
 buildings: {en: Rooms for the hosts, ja: ホストの設置場所}
 buildings.no: {en: One room, ja: 1 か所}
-buildings.no.how: {en: All hosts stand together., ja: すべてのホストを同じ部屋に設置します。}
+buildings.no.how: {en: All hosts share one room., ja: すべてのホストを同じ部屋に設置します。}
 buildings.yes: {en: Two buildings, ja: 2 棟に分散}
 buildings.yes.how: {en: "Close together, joined by your own fibre.", ja: 近くの建物どうしを自営の光回線で接続します。}
 branch: {en: Branch or plant, ja: 支店・工場}
-branch.how: {en: "A site with VMs of its own. Step 3 asks which of them must keep running with the line down.", ja: その拠点で仮想マシンを稼働させるサイトです。回線障害中も稼働させるかどうかは、ステップ 3 で指定します。}
+branch.how: {en: "A site with VMs of its own. Step 3 asks which of them must keep running with the WAN link down.", ja: その拠点で仮想マシンを稼働させるサイトです。回線障害中も稼働させるかどうかは、ステップ 3 で指定します。}
 branch.add: {en: Add a branch or plant, ja: 支店・工場を追加}
 branch.default: {en: Branch 1, ja: 拠点 1}
 branch.sites: {en: "{count} sites: {names}", ja: "全 {count} サイト: {names}"}
@@ -105,12 +105,12 @@ branch.twins: {en: More like this one, ja: 同じ構成の拠点の追加数}
 branch.twins.add: {en: Add them, ja: まとめて追加}
 branch.remove: {en: Remove with its VMs, ja: 仮想マシンごと削除}
 distant: {en: Distant site, ja: 遠隔地のサイト}
-distant.how: {en: A branch or data centre that receives copies over a line and takes over after a disaster., ja: 回線経由で複製を受け取り、災害時に業務を引き継ぐ支社やデータセンターです。}
+distant.how: {en: A branch or data centre that holds replicas for failover in a disaster., ja: レプリカを保持し、災害時のフェールオーバー先となる支社やデータセンターです。}
 distant.add: {en: Add a distant site, ja: 遠隔地のサイトを追加}
-distant.redundant: {en: Must survive a host failure after taking over, ja: 切り替え後のホスト障害にも備える}
+distant.redundant: {en: Must survive a host failure after failover, ja: フェールオーバー後のホスト障害にも備える}
 distant.redundant.how: {en: "This site gets a cluster with a spare host. Otherwise a single host may be proposed, whose failure stops everything that was recovered.", ja: このサイトを、予備ホストを持つクラスターにします。選択しない場合はホスト 1 台の構成を提案することがあり、そのホストが故障すると、復旧したシステムがすべて停止します。}
 daily-change.hint: {en: "If empty, a wide range is assumed", ja: 空欄の場合は幅を持たせて試算}
-encrypt: {en: Encrypt the copies between sites, ja: サイト間の複製を暗号化する}
+encrypt: {en: Encrypt replication between sites, ja: サイト間のレプリケーションを暗号化する}
 encrypt.how: {en: "Applies to all sites. Hyper-V Replica then uses HTTPS and needs certificates; otherwise it sends the data unencrypted.", ja: すべてのサイトに適用します。Hyper-V レプリカは HTTPS で通信し、証明書が必要になります。選択しない場合、データは暗号化されずに転送されます。}
 distant.default: {en: DR site, ja: 災害対策サイト}
 
@@ -118,24 +118,24 @@ tier.critical: {en: Critical, ja: 最重要}
 tier.standard: {en: Standard, ja: 標準}
 tier.low: {en: Low priority, ja: 低優先}
 tier.label: {en: Name of the tier, ja: 重要度区分の名前}
-tier.isolation: {en: "**Must keep running with the WAN line down**", ja: "**WAN 回線の障害中も稼働を続ける**"}
+tier.isolation: {en: "**Must keep running with the WAN link down**", ja: "**WAN 回線の障害中も稼働を続ける**"}
 tier.site: {en: "**Must survive the loss of a building or site**", ja: "**建物やサイトの被災にも備える**"}
 tier.tolerated.loss: {en: Data loss (RPO), ja: 目標復旧時点 (RPO)}
 tier.tolerated.outage: {en: Downtime (RTO), ja: 目標復旧時間 (RTO)}
-tier.corruption: {en: "**Destroyed data must be restorable**", ja: "**削除・破損・暗号化されたデータを復元する**"}
+tier.corruption: {en: "**Must survive data corruption or ransomware**", ja: "**削除・破損・暗号化されたデータを復元する**"}
 tier.restore.loss: {en: Restore RPO, ja: 破損時の目標復旧時点 (RPO)}
 tier.restore.outage: {en: Restore RTO, ja: 破損時の目標復旧時間 (RTO)}
-tier.restore.back_to: {en: Must reach back, ja: さかのぼって復元できる期間}
+tier.restore.back_to: {en: Keep backups for, ja: バックアップの保持期間}
 tier.lost-restore: {en: "**No longer required to be restorable ({count}):** {names}", ja: "**{count} 台がデータ破損対策の対象から外れました:** {names}"}
 backup.title: {en: "**Backup at {site}**", ja: "**{site}のバックアップ**"}
 tier.disaster.loss: {en: Disaster RPO, ja: 災害時の目標復旧時点 (RPO)}
 tier.disaster.outage: {en: Disaster RTO, ja: 災害時の目標復旧時間 (RTO)}
 tier.assumed: {en: assumed, ja: 仮定}
-tier.confirm: {en: Confirm these limits, ja: この許容値で確定}
+tier.confirm: {en: Confirm these targets, ja: この復旧目標で確定}
 tier.presets: {en: "A preset is an assumption until you change or confirm it. Only a confirmed RTO can lead to a cheaper design without automatic restart.", ja: "初期値は、変更または確定するまで仮定として扱います。自動再起動のない安価な構成を推奨するのは、RTO が確定している場合だけです。"}
 tier.not-applied: {en: "This design has no tiers yet. The presets below apply once you change or confirm something here.", ja: "この設計には、まだ重要度区分がありません。以下の初期値は、この画面で変更または確定を行うと適用されます。"}
 tier.count: {en: "VMs: {count}", ja: "{count} 台"}
-tier.empty: {en: These limits apply to no VM., ja: この設定が適用される仮想マシンはありません。}
+tier.empty: {en: These targets apply to no VM., ja: この設定が適用される仮想マシンはありません。}
 tier.choose: {en: Move VMs to another tier, ja: 仮想マシンの区分を変更}
 tier.search: {en: Choose VMs or type part of a name, ja: 仮想マシンを選択、または名前の一部を入力}
 tier.move: {en: "To {tier}", ja: "「{tier}」へ"}
@@ -143,21 +143,27 @@ tier.no-match: {en: "No VM or workload has “{text}” in its name.", ja: "名�
 tier.will-move: {en: "**VMs to move: {count}.** {names}", ja: "**移動する仮想マシン: {count} 台** {names}"}
 tier.would-lose-site: {en: "In {tier}, {count} of them would lose disaster protection.", ja: "「{tier}」へ移動すると、このうち {count} 台が災害対策の対象から外れます。"}
 tier.lost-site: {en: "**No longer protected against the loss of a building or site ({count}):** {names}", ja: "**{count} 台が災害対策の対象から外れました:** {names}"}
-tier.lost-isolation: {en: "**May now stop while the line is down ({count}):** {names}", ja: "**{count} 台が回線障害対策の対象から外れました:** {names}"}
+tier.lost-isolation: {en: "**May now stop while the WAN link is down ({count}):** {names}", ja: "**{count} 台が回線障害対策の対象から外れました:** {names}"}
 tier.lost-host: {en: "**May now be down longer or lose more data when a host fails ({count}):** {names}", ja: "**{count} 台で、ホスト障害時に許容する停止時間またはデータ損失が大きくなりました:** {names}"}
 tier.looser-site: {en: "**May now be down longer or lose more data in a disaster ({count}):** {names}", ja: "**{count} 台で、被災時に許容する停止時間またはデータ損失が大きくなりました:** {names}"}
 tier.add: {en: Add a tier, ja: 区分を追加}
 tier.none: {en: "In no tier, so only their own answers count: {names}", ja: "区分なし (個別の回答だけで判定): {names}"}
-tier.exceptions: {en: "With limits of their own: {names}", ja: "個別の許容値あり: {names}"}
-tier.bad-duration: {en: "“{text}” is not a duration, so the limit is unchanged. Examples: 0, 30 s, 15 min, 1.5 hours, 2 days.", ja: "「{text}」は時間として読み取れないため、値を変更していません。入力例: 0、30 秒、15 分、1 時間半、2 日。"}
+tier.exceptions: {en: "With their own RTO or RPO: {names}", ja: "個別の復旧目標あり: {names}"}
+tier.bad-duration: {en: "“{text}” is not a duration, so the value is unchanged. Examples: 0, 30 s, 15 min, 1.5 hours, 2 days.", ja: "「{text}」は時間として読み取れないため、値を変更していません。入力例: 0、30 秒、15 分、1 時間半、2 日。"}
 tier.bad-name: {en: A tier needs a name that no other tier has. The name is unchanged., ja: ほかの区分と重複しない名前を入力してください。名前は変更していません。}
 tier.too-many: {en: "This would make more than {limit} workloads. Move whole workloads instead.", ja: "ワークロードが上限の {limit} 件を超えます。ワークロード単位で移動してください。"}
 
 fixed.hosts: {en: Hosts, ja: ホスト}
+fixed.guest-clusters: {en: Systems to run as a guest cluster, ja: ゲスト クラスターにするシステム}
+fixed.guest-clusters.how:
+  en: A failover cluster of VMs with shared disks, such as a SQL Server FCI. If a system cannot run as one, the result says why.
+  ja: SQL Server の FCI など、共有ディスクを使用する仮想マシン同士のフェールオーバー クラスターです。構成できない場合は、結果に理由を示します。
+offsite.proposed: {en: A new off-site backup is proposed., ja: 遠隔地バックアップの新設を提案しています。}
+offsite.chosen: {en: You chose a new off-site backup., ja: 遠隔地バックアップの新設を選択しています。}
 fixed.reserves: {en: Reserves, ja: 余裕の見込み}
 fixed.by-cluster: {en: proposed for each cluster, ja: クラスターごとに提案}
 fixed.owned: {en: What you already have, ja: すでに保有しているもの}
-owned.how: {en: "Select all that applies. What you have is not ordered.", ja: 該当するものをすべて選択してください。保有しているものは調達しません。}
+owned.how: {en: "Select all that apply. What you have is not ordered.", ja: 該当するものをすべて選択してください。保有しているものは調達しません。}
 owned.standing: {en: Hyper-V already runs at this site, ja: このサイトで Hyper-V が稼働中}
 owned.existing.servers: {en: Servers to use as hosts, ja: ホストに使うサーバー}
 owned.existing.storage: {en: Storage system for the hosts, ja: ホスト用のストレージ装置}
@@ -166,7 +172,7 @@ owned.existing.guest_storage: {en: Storage that VMs connect to directly, ja: 仮
 owned.existing.switches: {en: Ethernet switches, ja: イーサネット スイッチ}
 owned.existing.witness_device: {en: "Server or NAS for the witness", ja: "クォーラム監視用のサーバーや NAS"}
 owned.existing.load_balancers: {en: Load balancers, ja: ロード バランサー}
-owned.existing.backup: {en: Storage for backups, ja: バックアップの保管先}
+owned.existing.backup: {en: Backup repository, ja: バックアップの保存先}
 owned.existing.replication: {en: "Another vendor's replication software", ja: 他社製のレプリケーション製品}
 owned.existing.windows_licences: {en: Windows Server licences, ja: Windows Server のライセンス}
 owned.existing.sql_licences: {en: SQL Server licences, ja: SQL Server のライセンス}

@@ -9,5 +9,5 @@ why.requirement: {en: "Requirement (RTO, RPO)", ja: 要件 (RTO、RPO)}
 why.strictest: {en: "Strictest requirement: {name}", ja: "最も厳しい要件: {name}"}
 why.edit: {en: Edit, ja: 変更}
 why.load: {en: "Load of {name}", ja: "{name}の負荷"}
-why.requirements: {en: Required against achieved, ja: 要件の達成状況}
+why.requirements: {en: Required and achieved, ja: 要件の達成状況}
 why.notes: {en: Risks and tasks, ja: リスクと作業項目}
