@@ -273,7 +273,7 @@ def test_the_plan_says_when_a_machine_or_the_replicas_exceed_one_volume():
 
 @pytest.mark.sweep
 def test_the_plan_warns_of_a_running_site_and_of_a_design_that_is_not_met():
-    warnings = ("is in operation", "misses a requirement")
+    warnings = ("is an existing site", "has an unmet requirement")
     sound = plan_text(design_advice("iscsi"))
     other = plan_text(design_advice("iscsi", ("host_memory: 200", "host_memory: 9, standing: yes")))
     assert [(warning in sound, warning in other) for warning in warnings] == [(False, True)] * 2

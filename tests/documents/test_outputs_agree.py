@@ -129,10 +129,10 @@ def test_standby_stands_at_its_own_site_and_takes_over_there():
 
 def test_requirements_reach_acceptance_tests_and_sarif():
     advice = advised("name: App, product: other, tolerated: {outage: 5 min, loss: 15 min}")
-    trials = table(acceptance_test_workbook(advice, "en"), "Data loss allowed")
-    trial = next(row for row in trials if row["Outage allowed"])
-    assert "at risk" in trial["Outage allowed"]
-    assert trial["Data loss allowed"].startswith("App: 15 min")
+    trials = table(acceptance_test_workbook(advice, "en"), "RPO")
+    trial = next(row for row in trials if row["RTO"])
+    assert "at risk" in trial["RTO"]
+    assert trial["RPO"].startswith("App: 15 min")
     results = json.loads(sarif_json(advice, "en", "d.yaml", "schema: 1"))["runs"][0]["results"]
     levels = {result["ruleId"]: result["level"] for result in results}
     assert levels["requirement-host-loss-rto"] == "warning"

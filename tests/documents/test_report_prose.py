@@ -107,7 +107,7 @@ def test_a_finding_on_a_site_and_on_a_workload_gives_a_risk_for_each():
         "site": ("Main",),
         "workload": ("APP",),
     }
-    assert "Fallback that misses a requirement | Main" in report(advice, "en")
+    assert "Fallback with an unmet requirement | Main" in report(advice, "en")
 
 
 def test_a_refused_wish_gets_every_objection():

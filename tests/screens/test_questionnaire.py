@@ -327,7 +327,7 @@ def test_a_list_has_one_way_to_say_nothing() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     answer(at, key("en", "adapters_speed", "site", "Main"), "from-10")
     assert "(no answer)" in asking(at, key("en", "adapters_speed", "site", "Main")).options
-    assert not [field.key for field in at.selectbox if "Not stated" in field.options]
+    assert not [field.key for field in at.selectbox if "Not specified" in field.options]
 
 
 @pytest.mark.sweep

@@ -156,7 +156,7 @@ def test_without_a_renderer_the_browser_draws_and_that_is_said(monkeypatch):
     monkeypatch.setattr(drawings, "render", lambda dot, kind: None)
     at = opened("en", sites("Kobe"), "overview")
     assert at.get("graphviz_chart")
-    assert any("the browser draws the picture" in info.value for info in at.info)
+    assert any("the browser draws the diagram" in info.value for info in at.info)
     assert "download-dot" in {button.key for button in at.download_button}
 
 

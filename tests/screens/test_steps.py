@@ -83,7 +83,7 @@ def test_tiers_come_with_a_second_location_and_not_with_opening_their_step():
     )
     assert design_of(click_needs(clicked)) == design_of(press(walked, "step-next"))
     assert design_of(clicked).workload("DB1 + DB2").answers["tier"] == "Standard"
-    assert markdown(clicked).count("These limits apply to no VM.") == 2
+    assert markdown(clicked).count("These targets apply to no VM.") == 2
 
 
 def test_a_single_machine_moves_and_is_still_depended_on():

@@ -41,7 +41,7 @@ def test_the_most_urgent_system_comes_first_with_the_rule_against_a_restart():
         ":green-badge[chosen]",
         ":red-badge[not enough]",
         "### The rules that decided",
-        "If less than 2 minutes of outage can be tolerated",
+        "If the RTO is less than 2 minutes",
         "records/host-cluster-restart-takes-minutes",
     ]
     assert sorted(parts, key=text.index) == parts
@@ -187,7 +187,7 @@ def test_a_miss_shows_while_its_part_is_closed():
     at = opened("en", design, answers=False)
     assert at.main.markdown[1].value.startswith(":red-badge[not met]")
     labels = [part.label for part in at.main.expander]
-    assert ":red-badge[not met] **Required against achieved**" in labels
+    assert ":red-badge[not met] **Required and achieved**" in labels
 
 
 def test_the_overview_says_what_was_not_checked():
