@@ -46,7 +46,7 @@
   title: {en: "Must the system keep running while the WAN link of its site is down?", ja: "サイトの WAN 回線が切れている間も、稼働を継続する必要がありますか"}
   former_names: ["Runs on when the site is cut off", "Must the system keep running while the WAN line of its site is down?"]
   help:
-    en: "The site is isolated: it is offline from all other sites and from the internet, as a branch or plant can be. Its users go on working there, so the domain controller, the witness and all that the workload depends on have to be at the site."
+    en: "The site is isolated (offline): cut off from all other sites and the internet, as a branch or plant can be. Its users go on working there, so the domain controller, the witness and all that the workload depends on have to be at the site."
     ja: "回線断により、支店や工場などの拠点が他のサイトとインターネットから孤立し、オフラインになる事態です。その拠点で業務を続けるには、ドメイン コントローラー、クォーラム監視、依存先のシステムが拠点内に必要です。"
 - id: survive.maintenance
   states: requirement
