@@ -214,7 +214,7 @@
   checked: 2026-12-25
 - id: local-copy-lags-up-to-a-minute
   en: >-
-    Unless a product commits synchronously, plan for its copies within a site to be up to 1 minute behind.
+    Unless a product commits synchronously, plan for its replicas within a site to be up to 1 minute behind.
   ja: 同期コミットを行わない製品では、サイト内の複製に最大 1 分の遅れを見込む。
   sources:
     - {id: auto-database-mount-dial, section: AutoDatabaseMountDial}

@@ -43,8 +43,9 @@
 
 - id: load-balancers-come-in-pairs
   en: >-
-    The farms of a site share 2 load balancers. A site that only keeps their copies, or has a single host, gets 1.
-    Two buildings get one each. A single server that stands by for a farm needs none.
+    The farms of a site share 2 load balancers. A site that only keeps their replicas, or has a
+    single host, gets 1. Two buildings get one each. A single server that stands by for a farm needs
+    none.
   ja: ロード バランサーは、サイト内のファームで 2 台を共用する。ファームの複製だけを置くサイトと、ホストが 1 台のサイトは 1 台とする。建物が 2 棟の場合は、各棟に置く。ファームの待機系が 1 台だけの場合、その待機系には不要である。
   sources:
     - {id: software-load-balancing, section: introduction}

@@ -38,8 +38,9 @@
 
 - id: replica-host-needs-no-licence
   en: >-
-    By the terms of 2015, with Software Assurance a host outside the production cluster that only receives Hyper-V
-    replicas needs no Windows Server licence. The copies may run only around a disaster and for brief tests.
+    By the terms of 2015, with Software Assurance a host outside the production cluster that only
+    receives Hyper-V replicas needs no Windows Server licence. The replicas may run only around a
+    disaster and for brief tests.
   ja: 2015 年の条項では、ソフトウェア アシュアランスがあれば、本番クラスターの外で Hyper-V レプリカを受信するだけのホストに Windows Server のライセンスは不要である。レプリカの起動は、災害時と短時間のテストに限られる。
   sources:
     - {id: disaster-recovery-rights, section: "quotation of the terms of November 2015"}

@@ -106,8 +106,8 @@
 
 - id: clustered-file-server-can-be-replicated
   en: >-
-    From Windows Server 2008 R2 on, a clustered file server for general use can be a member of DFS Replication, with a
-    copy on a file server at another site.
+    From Windows Server 2008 R2 on, a clustered file server for general use can be a member of DFS
+    Replication, with a replica on a file server at another site.
   ja: Windows Server 2008 R2 以降では、クラスター化された汎用ファイル サーバーを DFS レプリケーションのメンバーにして、別のサイトのファイル サーバーに複製を保持できる。
   sources:
     - {id: dfs-replication-faq, section: "Is DFS Replication cluster aware?"}

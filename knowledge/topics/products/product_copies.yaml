@@ -183,8 +183,9 @@
 
 - id: old-controller-does-not-go-to-azure
   en: >-
-    Only domain controllers from Windows Server 2012 on are protected against a USN rollback when Azure Site Recovery
-    starts their copy. Older ones are treated as not supported, as with Hyper-V Replica.
+    Only domain controllers from Windows Server 2012 on are protected against a USN rollback when
+    Azure Site Recovery starts their replica. Older ones are treated as not supported, as with
+    Hyper-V Replica.
   ja: Azure Site Recovery で複製を起動したときに USN ロールバックを防げるのは、Windows Server 2012 以降のドメイン コントローラーだけである。それより古い場合は、Hyper-V レプリカと同様にサポート対象外として扱う。
   sources:
     - {id: site-recovery-active-directory, section: Issues caused by virtualization safeguards}

@@ -239,8 +239,9 @@
 
 - id: own-replication-needs-second-server
   en: >-
-    Application-level replication needs at least 2 servers. Put the copy on another host to survive a host failure, and
-    at another site reachable over the network to survive the loss of a site.
+    Application-level replication needs at least 2 servers. Put the replica on another host to
+    survive a host failure, and at another site reachable over the network to survive the loss of a
+    site.
   ja: >-
     アプリケーションによるレプリケーションには、2 台以上のサーバーが必要である。複製は、ホストの障害に備える場合は別のホストに、サイト全体の停止に備える場合は、ネットワークで接続された別のサイトに置く。
   sources:
@@ -249,8 +250,8 @@
   certainty: judgement
   reasoning:
     en: >-
-      The Microsoft page says this of domain controllers. It applies equally to availability groups, DAGs and other
-      products: a copy is lost together with its host or site.
+      The Microsoft page says this of domain controllers. It applies equally to availability groups,
+      DAGs and other products: a replica is lost together with its host or site.
     ja: >-
       Microsoft の文書は、ドメイン コントローラーについて述べている。複製を置いたホストやサイトが停止すると、その複製も使用できなくなる。このことは、可用性グループや DAG などのほかの製品にも当てはまる。
   values: {machines: 2}
@@ -258,8 +259,9 @@
 
 - id: replica-leaves-support-to-the-product
   en: >-
-    Hyper-V Replica copies disks, regardless of the product in the VM. If no statement on a product was
-    found, check its documentation or ask the vendor whether it may be started from such a copy.
+    Hyper-V Replica copies disks, regardless of the product in the VM. If no statement on a product
+    was found, check its documentation or ask the vendor whether it may be started from such a
+    replica.
   ja: Hyper-V レプリカは、仮想マシンで稼働する製品に関係なく、ディスクをレプリケートする。公開情報が見つからない製品については、レプリカからの起動がサポートされるかどうかを、製品のドキュメントまたはベンダーに確認する。
   sources:
     - {id: learn-define-replica, section: Hyper-V Replica high-level architecture}

@@ -129,8 +129,8 @@
 
 - id: recovery-site-takes-the-same-models
   en: >-
-    A site that keeps the copies of a main site gets the same host and drive models, unless its hosts would then cost
-    over 20 % more. Their memory is sized for that site's own load.
+    A site that keeps the replicas of a main site gets the same host and drive models, unless its
+    hosts would then cost over 20 % more. Their memory is sized for that site's own load.
   ja: 複製先のサイトのホストとドライブは、メイン サイトと同じモデルにする。ただし、ホストの費用が 20 % を超えて増える場合を除く。メモリは、そのサイトの負荷に合わせた容量にする。
   sources:
     - {id: replication-overview, section: How Hyper-V Replica works}

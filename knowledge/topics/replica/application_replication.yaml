@@ -63,7 +63,7 @@
 
 - id: sql-shipped-logs-come-late
   en: >-
-    Log shipping sends log backups at intervals, and the copy has to be put into service by hand. If the server fails,
+    Log shipping sends log backups at intervals, and failover is manual. If the server fails,
     changes after the last backup received are lost, so a data loss of at least 1 second is assumed.
   ja: ログ配布は、ログ バックアップを一定間隔で送信する方式であり、切り替えは手動で行う。サーバーに障害が発生すると、最後に受信したバックアップより後の更新が失われるため、データ損失は 1 秒以上とみなす。
   sources:

@@ -189,8 +189,8 @@
 
 - id: named-site-before-off-site-copies
   en: >-
-    Where a site for the copy is named, prefer it to Azure or a backup. Neither of these makes a further copy at a
-    third location.
+    Where a replica site is specified, prefer it to Azure or a backup. Neither of these makes a
+    further copy at a third location.
   ja: 複製先のサイトが指定されている場合は、Azure やバックアップよりも、そのサイトを優先する。Azure やバックアップでは、第 3 の拠点への複製は作成されない。
   sources:
     - {id: redundancy-replication-backup, section: Backup vs. replication}

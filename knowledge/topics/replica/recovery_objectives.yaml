@@ -57,9 +57,9 @@
 
 - id: site-loss-needs-a-copy-elsewhere
   en: >-
-    When a site is lost, its hosts, its storage and all copies kept there are lost too. A system survives the loss of
-    its site only if there is a copy of the VM or of its data at another location, where it can be put into
-    service.
+    When a site is lost, its hosts, its storage and all copies kept there are lost too. A system
+    survives the loss of its site only if there is a copy of the VM or of its data at another
+    location, where it can be put into service.
   ja: サイト全体が被災すると、そこにあるホスト、ストレージ、複製はすべて使用できなくなる。サイト全体の停止後もシステムの稼働を継続するには、仮想マシンまたはデータの複製を別の場所に保持し、そこで稼働できるようにしておく必要がある。
   sources:
     - {id: replication-overview, section: Hyper-V Replica overview}

@@ -1,8 +1,9 @@
 # VM replication by another vendor's product. Only Veeam's pages were read; what holds for the class is our judgement.
 - id: vendor-replication-copies-machines
   en: >-
-    Products of other vendors, such as Veeam, Zerto or NAKIVO, keep a copy of each VM on other hosts, which an operator
-    starts with that product. They need no Hyper-V Replica Broker. They are judged only where the design states one.
+    Products of other vendors, such as Veeam, Zerto or NAKIVO, keep a replica of each VM on other
+    hosts, which an operator starts with that product. They need no Hyper-V Replica Broker. They are
+    judged only where the design specifies one.
   ja: Veeam、Zerto、NAKIVO などの他社製品は、仮想マシンごとの複製を別のホストに保持する。複製は、担当者がその製品で起動する。Hyper-V レプリカ ブローカーは不要である。設計で指定した場合にだけ判定する。
   sources: [{id: veeam-replication-chain, section: Replication Chain}]
   strength: optional
@@ -13,7 +14,7 @@
   checked: 2026-12-29
 
 - id: vendor-replica-may-lose-two-intervals
-  en: A copy by another vendor's product loses the data of one to two of its intervals, if each run ends within its interval.
+  en: Replication by another vendor's product loses the data of one to two of its intervals, if each run ends within its interval.
   ja: 他社製品による複製では、毎回の転送が間隔内に完了する場合、間隔の 1～2 回分のデータが失われる。
   sources: [{id: veeam-replication-chain, section: Replication Chain}]
   strength: optional
@@ -51,13 +52,13 @@
 
 - id: vendor-replica-has-the-limits-of-replica
   en: >-
-    Where a product rules out or discourages Hyper-V Replica, a copy of its VMs by another vendor is at risk too, until
-    the product's vendor confirms it.
+    Where a product rules out or discourages Hyper-V Replica, replication of its VMs by another
+    vendor is at risk too, until the product's vendor confirms it.
   ja: Hyper-V レプリカがサポートされない、または推奨されない製品では、他社製品で仮想マシンを複製する場合も、その製品のベンダーに確認するまでリスクが残る。
   sources: [{id: veeam-replication-chain, section: Replication Chain}]
   strength: discouraged
   certainty: judgement
   reasoning:
-    en: Such a copy also takes each VM back to an earlier time of its own, without the product knowing.
+    en: Such a replica also takes each VM back to an earlier time of its own, without the product knowing.
     ja: 他社製品の複製でも、製品が関知しないまま、仮想マシンがそれぞれ別の過去の時点に戻るためである。
   checked: 2026-12-29

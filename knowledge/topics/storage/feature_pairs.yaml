@@ -34,8 +34,8 @@
   certainty: judgement
   reasoning:
     en: >-
-      Microsoft's DPM takes no log backups of shipped databases. With any product, a log backup that is stored elsewhere
-      is missing from the sequence that the copy restores.
+      Microsoft's DPM takes no log backups of shipped databases. With any product, a log backup that
+      is stored elsewhere is missing from the sequence that the secondary restores.
     ja: Microsoft の DPM は、ログ配布の対象データベースのログ バックアップを取得しない。どの製品でも、別の場所に保存したログ バックアップは、複製先で復元する一連のログから欠けるためである。
   checked: 2026-12-26
 

@@ -15,9 +15,9 @@
 
 - id: log-shipping-sends-backups
   en: >-
-    Log shipping sends the log backups of a SQL Server database to another server, which restores them. The copy has to
-    be put into service by hand, and changes after the last backup received are lost. A loss of at least 1 second is
-    assumed.
+    Log shipping sends the log backups of a SQL Server database to another server, which restores
+    them. Failover is manual, and changes after the last backup received are lost. A loss of at
+    least 1 second is assumed.
   ja: ログ配布は、SQL Server のデータベースのログ バックアップを別のサーバーに転送し、復元する方式である。切り替えは手動で行う。最後に転送されたバックアップより後の更新は失われるため、データ損失は 1 秒以上とみなす。
   sources:
     - {id: about-log-shipping, section: Log Shipping Overview}
@@ -142,15 +142,15 @@
 
 - id: other-copies-are-watched-and-rehearsed
   en: >-
-    Monitor how far a copy at another site is behind, let users work on one side only, and rehearse putting the copy
-    into service.
+    Monitor how far a replica at another site is behind, let users work on one side only, and
+    rehearse the manual failover.
   ja: 別サイトの複製は、遅れを監視し、利用者には一方だけを使用させ、切り替えの手順を訓練しておく。
   sources:
     - {id: about-log-shipping, section: Log Shipping Overview}
   strength: recommended
   certainty: judgement
   reasoning:
-    en: Such a copy is put into service by hand, and nothing else shows that it is usable.
+    en: Failover to such a replica is manual, and nothing else shows that it is usable.
     ja: これらの複製は手動で切り替えるものであり、使用できる状態かどうかは、監視と訓練でしか確認できないためである。
   checked: 2026-12-25
 

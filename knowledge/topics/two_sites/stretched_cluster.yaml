@@ -14,8 +14,9 @@
 
 - id: one-place-of-two-is-survived
   en: >-
-    A cluster in two locations survives the loss of one of them. It does not survive events that hit both, such as a
-    flood, an earthquake or an error that is replicated. For these you need a copy further away and a backup.
+    A cluster in two locations survives the loss of one of them. It does not survive events that hit
+    both, such as a flood, an earthquake or an error that is replicated. For these you need a
+    replica further away and a backup.
   ja: 2 か所にまたがるクラスターは、一方の場所の停止に耐えられる。水害や地震で両方の場所が停止する場合や、誤操作の結果がレプリケートされる場合には対応できない。そのためには、さらに離れた場所への複製とバックアップが必要である。
   sources:
     - {id: failover-cluster-topologies, section: Understanding fault domains}
