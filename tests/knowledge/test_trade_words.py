@@ -19,7 +19,8 @@ TRADE_WORDS = {
     r"\breach(es)? back\b": "retention",
     r"\bbackup stores?\b|バックアップ保管先": "backup repository",
     r"\b(sites?|hosts?|clusters?) in operation\b": "existing",
-    r"\b(un)?stated\b|記入なし": "specified",
+    # What a source or an imported file says is "stated" in ordinary English.
+    r"\b(un)?stated\b(?! by the source| more | in the file| / read)|記入なし": "specified",
     r"\bcan stop its VMs\b": "single point of failure",
     r"\bpictures?\b": "diagram",
     r"\bverdicts?\b": "result",
