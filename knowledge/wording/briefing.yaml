@@ -56,8 +56,8 @@ way.restart: {en: automatic restart, ja: 自動で再起動}
 way.waits: {en: "back after {name}", ja: "{name}の復旧後に再開"}
 way.switchover: {en: "manual failover", ja: "手動フェールオーバー"}
 way.manual-restart: {en: manual restart, ja: 手動で再起動}
-way.replica-start: {en: "manual failover to replica", ja: "レプリカへ手動フェールオーバー"}
-way.azure-failover: {en: "manual failover to Azure", ja: "Azure へ手動フェールオーバー"}
+way.replica-start: {en: "manual VM failover", ja: "VM の手動フェールオーバー"}
+way.azure-failover: {en: "failover to Azure", ja: "Azure へフェールオーバー"}
 way.restore: {en: restore from backup, ja: バックアップから復元}
 way.open: {en: not yet known, ja: 未確定}
 way.planned-stop: {en: planned outage, ja: 計画停止}

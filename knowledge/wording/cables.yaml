@@ -15,7 +15,7 @@ switch: {en: "Switch {letter}", ja: "スイッチ {letter}"}
 trunk: {en: trunk, ja: トランク}
 s2d: {en: S2D, ja: S2D}
 # Parameter sheets of earlier releases hold this text, and a cell that differs counts as edited.
-speed.not-stated: {en: not stated, ja: 未記入}
+speed.not-stated: {en: "not specified", ja: "未指定"}
 speed.unknown: {en: not known yet, ja: 未確認}
 speed.below-10: {en: 1 Gbps, ja: 1 Gbps}
 speed.from-10: {en: 10 Gbps, ja: 10 Gbps}

@@ -52,7 +52,7 @@ def test_machines_of_a_failed_host_start_on_the_others() -> None:
 
 def test_a_lost_site_leaves_copies_that_wait_for_somebody() -> None:
     lines = lines_after(reference(), "site", "Yokohama")
-    assert "manual failover to replica" in lines["APP-MES"]
+    assert "manual VM failover" in lines["APP-MES"]
     assert "manual failover" in lines["SQL-ERP"]
     assert "stays down" in lines["PRINT"]
     assert "down" not in lines["BACKUP"]

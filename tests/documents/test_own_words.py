@@ -66,7 +66,7 @@ def answered(remark="We patch on Sundays.", background="The lease ends.\nThe boa
     advice = advice_on(DESIGN)
     replies = {
         id_about(advice, "Spare hosts"): Reply(answer="declined", remark=remark),
-        id_about(advice, "Loss of the site"): Reply(answer="accepted", subject="The site"),
+        id_about(advice, "Off-site backup"): Reply(answer="accepted", subject="The site"),
         method_reply_id("DB", Event.HOST, "application"): Reply(remark=f"Why: {remark}"),
     }
     return replace(parse(DESIGN).design, own_words=OwnWords(background, replies))

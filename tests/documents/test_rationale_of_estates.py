@@ -258,7 +258,7 @@ def test_a_restore_is_met_only_with_replacement_hosts_and_asks_for_them():
 def test_a_failover_to_azure_says_so_and_assumes_nothing_against_it():
     text = offsite("azure: yes, azure_mbps: 100")
     (lost,) = happens(text, "its site is lost").values()
-    assert lost.way == "manual failover to Azure – met with conditions"
+    assert lost.way == "failover to Azure – met with conditions"
     assert "depends on a domain controller that survives" in text
     assert "not connect to Azure" not in text
 

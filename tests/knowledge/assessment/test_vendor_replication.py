@@ -115,7 +115,7 @@ def test_the_vendors_confirmation_is_a_condition_of_its_copy_alone(wish):
     report = in_one(result.advice, "en")
     assert result.status == "met"
     assert ("depends on the vendor's confirmation of the replication" in report) == (wish == STATED)
-    assert ("Confirm that the product can copy and fail over" in report) == (wish == STATED)
+    assert ("Confirm that the product can replicate and fail over" in report) == (wish == STATED)
 
 
 @pytest.mark.sweep

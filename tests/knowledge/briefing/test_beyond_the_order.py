@@ -59,14 +59,15 @@ def cured(design, measure):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("disk", [700, 3100, 9000])
-def test_the_bandwidth_that_a_cure_plans_is_a_condition_with_nothing_to_spare(disk):
+@pytest.mark.parametrize(("disk", "sold"), [(700, 20), (3100, 100), (10000, 200)])
+def test_the_bandwidth_that_a_cure_plans_is_a_sold_speed_and_a_condition(disk, sold):
     before = advised(others=ANNEX % 5, disk=disk, workload=f"product: other, {COPIED}")
     row = next(row for row in briefing_of(before).assessment.rows if row.link)
     after = taking_cures.advice_after_cure(before, [row], cure_for_row(before, row), "Recovery")
     condition = briefing_of(after).conditions[0]
-    assert [(change.today, change.value) for change in condition.changes] == [(5, row.required)]
-    assert f"{row.required:,} Mbps leaves hardly any bandwidth to spare." in report(after, "en")
+    assert [(change.today, change.value) for change in condition.changes] == [(5, sold)]
+    is_tight = f"{sold} Mbps leaves hardly any bandwidth to spare." in report(after, "en")
+    assert is_tight == (disk == 10000)  # it needs 194 Mbps
 
 
 @pytest.mark.parametrize("mbps", [1000, "not-stated"])

@@ -182,8 +182,7 @@ def test_a_condition_marks_the_users_of_its_part_and_their_dependants(copy, cond
 def test_a_manual_start_is_told_even_if_the_system_waits_for_another():
     cell = briefed(MIRRORED % BY_BACKUP).recoveries_by_workload(Incident.SITE)["Forms"].cell
     assert (
-        recovery_way_text(cell.way, "en", cell.provider)
-        == "manual failover to replica, waits for Ledger"
+        recovery_way_text(cell.way, "en", cell.provider) == "manual VM failover, waits for Ledger"
     )
 
 

@@ -151,9 +151,7 @@ def test_drawings_and_cables_follow(replicated):
     loss = next(item for item in replicated.assessment.platform_failures if item.id == "site")
     lines = failure_view(advice, loss, "en").alternative_text.splitlines()
     assert lines[0].startswith("If A is lost")
-    assert sum("manual failover to replica" in line for line in lines) == 4, (
-        "a band on each cluster"
-    )
+    assert sum("manual VM failover" in line for line in lines) == 4, "a band on each cluster"
     drawings = dot_texts_by_drawing_name(advice, "en")
     details, text = drawings["physical-2"] + drawings["physical-3"], report(replicated, "en")
     for name in ("Main cluster", "DMZ cluster"):
