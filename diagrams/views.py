@@ -15,7 +15,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.storage_traffic import storage_replica_path
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.text.estate.places import cluster_display_name
 
 
@@ -47,7 +47,9 @@ class View:
 
 def cached_picture_of_advice(advice: Advice, language: str) -> Picture:
     """Return the picture of an advice. It is made only once for each language."""
-    return lasting(advice, f"picture {language}", lambda: Picture(briefing_of(advice), language))
+    return cached_across_keeping(
+        advice, f"picture {language}", lambda: Picture(briefing_of(advice), language)
+    )
 
 
 def page_file_stem(view: str, index: int) -> str:

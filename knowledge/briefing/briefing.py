@@ -45,12 +45,12 @@ from knowledge.estate.assessment.provisos import (
 from knowledge.estate.blueprint.machine_set import names_cover_workload
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.capacity.failures import Failure
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 
 
 def briefing_of(advice: Advice) -> Briefing:
     """Return the briefing that all outputs of an advice share."""
-    return lasting(advice, "briefing", lambda: Briefing(assessment_of(advice)))
+    return cached_across_keeping(advice, "briefing", lambda: Briefing(assessment_of(advice)))
 
 
 class Briefing:

@@ -34,7 +34,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.trials import is_small_design
 
 _DECISIONS = "decisions to take"
@@ -43,7 +43,7 @@ _MAX_QUICK_CURES = 2
 
 def customer_decisions_for(advice: Advice) -> tuple[Decision, ...]:
     """Return the decisions that the design raises, one for each cause, whatever was answered."""
-    return lasting(advice, _DECISIONS, lambda: _collect_customer_decisions(advice))
+    return cached_across_keeping(advice, _DECISIONS, lambda: _collect_customer_decisions(advice))
 
 
 def known_customer_decisions(advice: Advice) -> tuple[Decision, ...]:

@@ -41,7 +41,7 @@ from knowledge.search.cure_trials import (
     is_sound_for_directory,
 )
 from knowledge.search.effort import METHOD, effort_of_changing
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variant_search import two_site_clusters_for_workload
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import (
@@ -71,10 +71,12 @@ def cure_for_row(advice: Advice, row: Row) -> Cure | None:
     usual = usual_cure_for_row(advice, row)
     if usual and is_directory_rpo(advice, row):
         find = partial(_cure_of_directory, advice, row, usual)
-        return lasting(advice, f"directory cure {row.key}", find)
+        return cached_across_keeping(advice, f"directory cure {row.key}", find)
     if row.event is not Event.MAINTENANCE or row.status not in MISSED:
         return usual
-    lighter = lasting(advice, f"second host {row.key}", partial(_cure_by_second_host, advice, row))
+    lighter = cached_across_keeping(
+        advice, f"second host {row.key}", partial(_cure_by_second_host, advice, row)
+    )
     return lighter if lighter and (usual is None or lighter.effort < usual.effort) else usual
 
 
@@ -108,7 +110,7 @@ def usual_cure_for_row(advice: Advice, row: Row) -> Cure | None:
     """Return the cure by which misses are grouped into decisions, and which so fixes their ids."""
     if row.status not in MISSED:
         return None
-    return lasting(advice, f"cure {row.key}", partial(_find_best_cure, advice, row))
+    return cached_across_keeping(advice, f"cure {row.key}", partial(_find_best_cure, advice, row))
 
 
 def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:

@@ -14,7 +14,7 @@ _T = TypeVar("_T")
 _LASTING, _IS_HEIR = "lasting results", "has inherited results"
 
 
-def lasting(advice: Advice, what: str, work: Callable[[], _T]) -> _T:
+def cached_across_keeping(advice: Advice, what: str, work: Callable[[], _T]) -> _T:
     """Like ``Advice.once``, for a result that does not depend on which decisions are made."""
     results: dict[str, Any] = advice.once(_LASTING, dict)
     result: _T = results.setdefault(what, advice.once(what, work))
@@ -29,7 +29,7 @@ def with_inherited_results(
     results = dict(advice.worked_out(_LASTING) or {})
     for what in results:
         if is_valid(results[what]):
-            lasting(heir, what, partial(results.get, what))
+            cached_across_keeping(heir, what, partial(results.get, what))
     heir.once(_IS_HEIR, lambda: True)
     return heir
 

@@ -19,7 +19,7 @@ from knowledge.search.cure_trials import (
 from knowledge.search.cures import Cure, cure_for_row
 from knowledge.search.fix_ranking import orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
-from knowledge.search.lasting_results import has_inherited_results, lasting
+from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.shared_causes import extend_cure_to_same_cause
 from knowledge.search.trials import MISSED, is_small_design
@@ -116,7 +116,7 @@ def protection_lost_by_cure(advice: Advice, row: Row, cure: Cure) -> tuple[Loss,
         return ()
     if not (is_small_design(advice) or cure.one_cluster):
         find = partial(_protection_lost_in_large_design, advice, cure.changes)
-        return lasting(advice, f"lost by {cure.changes}", find)
+        return cached_across_keeping(advice, f"lost by {cure.changes}", find)
     if cure.method and not cure.changes:
         return lost_protection(advice, cure.method.advice)
     return lost_protection(advice, _apply_cure(advice, [row], cure, cure.changes, TRIAL_SITE))

@@ -6,6 +6,7 @@ import re
 from functools import cache
 
 from facts.question_bank import ENTITIES, by_id
+from knowledge.text.catalogue import LANGUAGES, phrase
 
 _MACHINE = re.compile(r"\b(?:virtual )?machine(?=s?\b)", re.IGNORECASE)
 
@@ -24,7 +25,8 @@ def current_spellings(text: str) -> set[str]:
 @cache
 def _current_texts_by_former_text() -> dict[str, set[str]]:
     """Return the present names of questions and labels of answers by their former ones."""
-    current: dict[str, set[str]] = {}
+    speeds = {phrase("cables.speed.not-stated", language) for language in LANGUAGES}
+    current = {former: {*speeds} for former in ("not stated", "未記入")}
     for question in (question for entity in ENTITIES for question in by_id(entity).values()):
         for name in question.former_names:
             current[name] = {*question.label.values(), *question.title.values()}

@@ -25,8 +25,8 @@ from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.locality import (
     PENDING,
     advice_before_choice,
-    holding,
     replaced_proposals,
+    with_proposals_held,
 )
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choices
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
@@ -36,7 +36,7 @@ from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
 from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
-from knowledge.search.lasting_results import has_inherited_results, lasting
+from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import (
     DOING_WITHOUT,
@@ -123,7 +123,7 @@ def design_with_choice(
     design, reply_id = stated_design(after), numbered.id
     if choice.id == DENY and not choice.changes:
         # With a miss that no proposal can remove, the search would drop protection that is needed.
-        design = holding(
+        design = with_proposals_held(
             design,
             {
                 own: architecture_in(proposals_of(after.design, own))
@@ -232,4 +232,4 @@ def effect_of_choice(
             after = recommended(design_with_choice(advice, numbered, choice), advice.as_of, after)
         return effect_between(advice, after)
 
-    return lasting(advice, f"effect of {numbered.id} {choice.id}", work_out)
+    return cached_across_keeping(advice, f"effect of {numbered.id} {choice.id}", work_out)

@@ -29,7 +29,7 @@ from knowledge.search.fix_ranking import (
     orders_less,
     unweighed_purchases,
 )
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.as_built import have_same_blueprint
 from knowledge.search.trials import is_small_design
 
@@ -43,7 +43,7 @@ _UNPROTECTED = {
 def offered_fixes(advice: Advice, decision: Refused | Missed) -> list[Choice]:
     """Return up to two fixes. Each takes trials."""
     find = _fixes_of_refusal if isinstance(decision, Refused) else _fixes_of_miss
-    return lasting(advice, f"fixes of {decision.id}", partial(find, advice, decision))
+    return cached_across_keeping(advice, f"fixes of {decision.id}", partial(find, advice, decision))
 
 
 def fixes_as_found(advice: Advice, decision: Refused | Missed) -> list[Choice]:

@@ -18,7 +18,7 @@ from facts.versions.recorded_choices import (
 from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import (
@@ -37,7 +37,7 @@ PENDING = "pending"
 """The id under which a trial holds its proposals, until its choice is taken and recorded."""
 
 
-def holding(design: Design, more: Decided) -> Design:
+def with_proposals_held(design: Design, more: Decided) -> Design:
     """Return the design with more proposals decided, in place of earlier decisions on them."""
     if not any(more.values()):
         return design
@@ -91,7 +91,7 @@ def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -
     free = with_signature_released(without_adopted_or_proposed_answers(changed))
     free = replace(free, own_words=free.own_words.holding_only(lambda _: False))
     trial = recommended(
-        holding(free, {own: decided[own] for own in decided if own not in owners}),
+        with_proposals_held(free, {own: decided[own] for own in decided if own not in owners}),
         before.as_of,
         before,
     )
@@ -102,7 +102,7 @@ def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -
             departures[owner] = {
                 key: proposed.get(key) for key in decided[owner]
             } | architecture_in(proposed)
-    return recommended(holding(changed, departures), before.as_of, trial)
+    return recommended(with_proposals_held(changed, departures), before.as_of, trial)
 
 
 def _changed_owners(before: Design, after: Design) -> list[Owner]:
@@ -140,7 +140,7 @@ def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
         platforms["site", (site,)] = {
             key: was.get(key) for key in (*was, *now) if key.startswith((STORAGE, "places."))
         }
-    local = recommended(holding(changed, platforms), after.as_of, after)
+    local = recommended(with_proposals_held(changed, platforms), after.as_of, after)
     return min(local, after, key=count_shortfalls)
 
 
@@ -164,7 +164,7 @@ def with_existing_clusters_kept(before: Advice, after: Advice) -> Advice:
     }
     if not clusters:
         return after
-    kept = recommended(holding(changed, clusters), after.as_of, after)
+    kept = recommended(with_proposals_held(changed, clusters), after.as_of, after)
     return min(kept, after, key=lambda own: count_shortfalls(own).missed)
 
 
@@ -177,7 +177,7 @@ def with_protection_kept(before: Advice, after: Advice) -> Advice:
             methods[owner] = {key: was.get(key) for key in (*was, *now)}
     if not methods:
         return after
-    return recommended(holding(stated_design(after), methods), after.as_of, after)
+    return recommended(with_proposals_held(stated_design(after), methods), after.as_of, after)
 
 
 def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
@@ -206,6 +206,6 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
                 restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
                     own, own.replaced
                 )
-        return recommended(holding(design, restored), advice.as_of, advice)
+        return recommended(with_proposals_held(design, restored), advice.as_of, advice)
 
-    return lasting(advice, f"before {reply_id}", withdraw)
+    return cached_across_keeping(advice, f"before {reply_id}", withdraw)

@@ -29,7 +29,7 @@ from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row, usual_cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variants import stated_design
 from knowledge.search.taking_cures import (
     advice_after_cure,
@@ -97,7 +97,9 @@ def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SI
     if choice.is_current or not (choice.changes or choice.remedies):
         return advice
     cured = [_remedy_key(remedy, new_site) for remedy in choice.remedies]
-    return lasting(advice, f"choice {choice.changes} {choice.states_facts} {cured}", take)
+    return cached_across_keeping(
+        advice, f"choice {choice.changes} {choice.states_facts} {cured}", take
+    )
 
 
 def advice_after_remedies(
@@ -106,7 +108,9 @@ def advice_after_remedies(
     """Return the advice after the steps of a fix."""
     for remedy in remedies:
         take = partial(_with_remedy, advice, remedy, new_site)
-        advice = lasting(advice, f"remedy {_remedy_key(remedy, new_site)}", take) or advice
+        advice = (
+            cached_across_keeping(advice, f"remedy {_remedy_key(remedy, new_site)}", take) or advice
+        )
     return advice
 
 

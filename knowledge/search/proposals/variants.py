@@ -12,7 +12,7 @@ from facts.design import Design
 from facts.versions.signed_versions import binding_signed_design
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
@@ -208,13 +208,13 @@ def _cached_proposal(
     rebuild = partial(
         Variant, variant.pattern, condition=variant.condition, is_default=variant.is_default
     )
-    lasting(variant.advice, _PROPOSAL, lambda: (chosen, rebuild, others))
+    cached_across_keeping(variant.advice, _PROPOSAL, lambda: (chosen, rebuild, others))
     _cache_tried_advices(variant.advice, pool)
     return Proposal(design, tuple(shown), chosen)
 
 
 def _cache_tried_advices(advice: Advice, pool: AdvicePool) -> None:
-    kept: list[Advice] = lasting(advice, _TRIED, list)
+    kept: list[Advice] = cached_across_keeping(advice, _TRIED, list)
     kept += [new for new in pool.used if not any(new is old for old in (advice, *kept))]
 
 
@@ -326,7 +326,7 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     is_as_decided = keeps_decided(best.design, decided_answers(design))
     if may_join or not is_as_decided or replace(best.design, proposed={}) != design:
         return _proposal_from_ranking(design, ranking, pool).advice
-    lasting(
+    cached_across_keeping(
         best.advice, _RANKING, lambda: _Ranked(best.pattern, others, ranking.own, ranking.is_whole)
     )
     _cache_tried_advices(best.advice, pool)

@@ -23,7 +23,7 @@ from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, com
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
-from knowledge.search.lasting_results import lasting
+from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.text.answer_changes import join_actions
 from knowledge.text.briefing import risks
 from knowledge.text.catalogue import first_existing_phrase, phrase
@@ -252,7 +252,7 @@ def _cached_choice_text(
         effect_of_choice(advice, numbered, choice) is None,
     )
     key = f"text of {numbered.id} {choice.id} {state} {words.language}"
-    return lasting(advice, key, lambda: _choice_text(words, numbered, choice))
+    return cached_across_keeping(advice, key, lambda: _choice_text(words, numbered, choice))
 
 
 def _choice_text(
