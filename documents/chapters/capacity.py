@@ -32,6 +32,7 @@ from knowledge.estate.assessment.utilisation import (
     NEARLY_FULL_PERCENT,
     Usage,
     Utilisation,
+    percent_used_before_growth,
     utilisation_by_cluster,
 )
 from knowledge.estate.blueprint.model import Cluster, Event
@@ -52,15 +53,17 @@ from knowledge.text.search.sizing_comparison import (
     sizing_comparison_table,
 )
 
-_COLUMNS = ("cluster", "resource", "needed", "available", "use")
+_COLUMNS = ("cluster", "resource", "needed", "available")
 _ORDER = (Measure.PROCESSORS, Measure.MEMORY, Measure.DISK)
 
 
 def capacity_section(context: Context) -> Iterator[str]:
     """Yield the Markdown blocks of the capacity section. Clusters with equal figures share rows."""
     uses, clusters = utilisation_by_cluster(context.assessment), context.blueprint.clusters.values()
+    today = percent_used_before_growth(context.assessment)
     alike = group_by_key(
-        (tuple(_load_rows_of_cluster(context, own, uses[own.name])), own.label) for own in clusters
+        (tuple(_load_rows_of_cluster(context, own, uses[own.name], today)), own.label)
+        for own in clusters
     )
     rows = [
         [" " if index else shared_row_label(context, labels), *cells]
@@ -75,12 +78,11 @@ def capacity_section(context: Context) -> Iterator[str]:
     else:
         yield context.text("rationale.no-sizes")
     if rows or lines:
-        skipped = 1 if len(clusters) == 1 and not lines else 0
-        head = context.column_headings(*_COLUMNS, area="load")[skipped:]
-        cells = (row[skipped:] for row in (*rows, *lines))
-        title = context.text("load.title")
-        yield from context.table_with_caption(
-            title, head, cells, numeric=range(2 - skipped, len(head))
+        yield from _load_table(
+            context,
+            [*rows, *lines],
+            has_places=len(clusters) > 1 or bool(lines),
+            has_growth=bool(today),
         )
     yield context.join_sentences(_sentences_explaining_nearly_full_resources(context, uses))
     if any(load.is_range for load in source_sites_by_link_load(briefing_of(context.advice))):
@@ -92,6 +94,18 @@ def capacity_section(context: Context) -> Iterator[str]:
     }
     yield from remarks_grouped_by_subject(context, notes, "site")
     yield from _blocks_on_sizing_by_measured_use(context)
+
+
+def _load_table(
+    context: Context, rows: Sequence[Sequence[str]], *, has_places: bool, has_growth: bool
+) -> Iterator[str]:
+    """Return the table, without the columns for the place and for today's use where needless."""
+    uses = ("use-today", "use-grown") if has_growth else ("use",)
+    skipped = 0 if has_places else 1
+    head = context.column_headings(*_COLUMNS, *uses, area="load")[skipped:]
+    cells = ([*row[skipped : len(_COLUMNS)], *row[-len(uses) :]] for row in rows)
+    numeric = range(2 - skipped, len(head))
+    return context.table_with_caption(context.text("load.title"), head, cells, numeric)
 
 
 def _long_first_copy_sentences(context: Context) -> Iterator[str]:
@@ -221,9 +235,9 @@ def shared_row_label(context: Context, labels: Sequence[str]) -> str:
 
 
 def _load_rows_of_cluster(
-    context: Context, cluster: Cluster, use: Utilisation
+    context: Context, cluster: Cluster, use: Utilisation, today: Mapping[tuple[str, Measure], int]
 ) -> Iterator[tuple[str, ...]]:
-    """Yield resource, needed, available and use for a cluster's processors, memory and disks."""
+    """Yield resource, needed, available, use today and use with growth for each resource."""
     usages = {usage.resource: usage for usage in use.usages}
     for resource in _ORDER:
         name = context.text(f"sizing.resource.{resource}")
@@ -234,6 +248,7 @@ def _load_rows_of_cluster(
             percent = _mark_at_least_if_incomplete(
                 context, f"{usage.percent_used} %", usage.complete
             )
+            now = today.get((cluster.name, resource))
             available = context.with_subject_in_parentheses(
                 _format_resource_amount(context, usage, usage.offered),
                 _fullest_failure_case_label(context, cluster, usage),
@@ -242,6 +257,7 @@ def _load_rows_of_cluster(
                 name,
                 needed,
                 available,
+                _mark_at_least_if_incomplete(context, f"{now} %", usage.complete) if now else "–",
                 f"**{percent}**" if usage is use.limiting_resource else percent,
             )
     space = context.assessment.capacities[cluster.name].space
@@ -255,6 +271,7 @@ def _load_rows_of_cluster(
             context.text("sizing.resource.disk"),
             needed,
             _ordered_storage_capacity_text(context, cluster),
+            "–",
             "–",
         )
 
@@ -338,6 +355,7 @@ def _link_bandwidth_rows(context: Context) -> Iterator[list[str]]:
             context.text("load.bandwidth"),
             format_mbps_range(load.least, load.most, context.language),
             available,
+            "–",
             use,
         ]
 

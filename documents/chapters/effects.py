@@ -14,6 +14,7 @@ from knowledge.briefing.incidents import (
     equipment_assumptions_of_simulated_failures,
     incidents_outside_main_table,
     remarks_on_recoveries,
+    with_shared_rows_told_once,
 )
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
@@ -61,7 +62,7 @@ def _table_of_incidents_missing_from_page_one(context: Context) -> Iterator[str]
     groups, language = incidents_outside_main_table(briefing_of(context.advice)), context.language
     has_status = any(group.has_requirement for group in groups)
     rows = []
-    for group in groups:
+    for group in with_shared_rows_told_once(groups):
         label = _format_incident_names(context, group.incidents)
         for cell, workloads in group.rows:
             figures = way_outage_and_loss_entries(cell, context.blueprint, language)
@@ -80,9 +81,8 @@ def _table_of_incidents_missing_from_page_one(context: Context) -> Iterator[str]
         "effects.about" if has_status else "effects.about.not-required"
     )
     yield from context.table_with_caption(context.text("rationale.section.failures"), head, rows)
-    yield context.join_sentences(
-        footnotes_for_cells((cell for group in groups for cell, _ in group.rows), language)
-    )
+    cells = (cell for group in groups for cell, _ in group.rows)
+    yield context.join_sentences(footnotes_for_cells(cells, language)[1:])  # page one has the first
 
 
 def _format_system_names(context: Context, names: Sequence[str]) -> str:

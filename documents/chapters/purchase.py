@@ -19,6 +19,7 @@ from knowledge.estate.assessment.ordering.prices import (
     cost_of_priced_items,
     item_cost,
     items_missing_required_price,
+    items_to_buy,
 )
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.guidance import figure, guidance
@@ -27,6 +28,7 @@ from knowledge.search.proposals.candidates import (
     only_unknown_memory_prevents_two_hosts,
 )
 from knowledge.tables.storage_space import GIB, TB
+from knowledge.text.estate.machine_sets import names_for_cell
 from knowledge.text.estate.order import (
     format_money,
     has_placeholder_quantity,
@@ -44,8 +46,24 @@ from knowledge.text.estate.order_lines import (
 )
 from knowledge.text.sentences import capitalise_first_letter
 
-_ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
+_ELSEWHERE = (
+    "space",
+    "pool",
+    "switches",
+    "line-suffices",
+    "reserve",
+    "typical",
+    "balancer",
+    "application-licences",
+)
 """Keys of the notes on the order list that other sections or the appendices show."""
+_BACKUP_ARITHMETIC = (
+    "backup.size",
+    "backup.size.with-old",
+    "backup.copy-schedule",
+    "backup.replay",
+)
+"""Keys of the backup notes that ask for no action, and stand in the appendix."""
 _MAX_COLUMNS = 2
 
 
@@ -144,7 +162,8 @@ def _gb_to_tb_conversion_note(context: Context) -> str:
 
 def order_list_section(context: Context) -> Iterator[str]:
     """Yield one order table for all sites, then notes on what is owned, open or left out."""
-    order, prices = context.assessment.order_items, context.advice.design.prices
+    prices = context.advice.design.prices
+    order = items_to_buy(context.assessment.order_items, prices)
     lines = worded_order_items(context.blueprint, order, context.language)
     alike = group_by_key(((line.name, line.specification), line) for line in lines)
     sites = [site for site in context.sites if any(item.site == site for item in order)]
@@ -171,15 +190,34 @@ def order_list_section(context: Context) -> Iterator[str]:
     if not (rows or any(notes.values())):
         yield context.text("front_page.buy.items", what=context.text("order.nothing"))
     yield from remarks_grouped_by_subject(context, notes, "site")
-    yield from _backup_remarks_by_site(context)
+    yield from backup_remarks_by_site(context, arithmetic=False)
     yield escape(context.text("order.not-covered"))
 
 
-def _backup_remarks_by_site(context: Context) -> Iterator[str]:
-    """Yield remarks on the basis of each backup store, and on what the restores rely on."""
+def witnesses_to_configure(context: Context) -> Iterator[str]:
+    """Yield, for the appendix, a table of the shares and LUNs that the order list leaves out."""
+    order = context.assessment.order_items
+    bought = set(items_to_buy(order, context.advice.design.prices))
+    others = [item for item in order if item not in bought]
+    rows = [
+        [*map(escape, (name, capitalise_first_letter(text), item.site)), str(item.count)]
+        for item, name, text in worded_order_items(context.blueprint, others, context.language)
+    ]
+    if rows:
+        head = context.column_headings(
+            "to-configure", "specification", "where", "quantity", area="order"
+        )
+        yield context.text_introducing_next_table("order.witnesses.about")
+        yield from context.table_with_caption(context.text("order.witnesses"), head, rows, (3,))
+
+
+def backup_remarks_by_site(context: Context, *, arithmetic: bool) -> Iterator[str]:
+    """Yield either the arithmetic behind each site's backup, or what the restores rely on."""
     notes = {
         site: [
-            order_note_as_markdown(context, note) for note in backup_notes(context.blueprint, site)
+            order_note_as_markdown(context, note)
+            for note in backup_notes(context.blueprint, site)
+            if (note.key in _BACKUP_ARITHMETIC) == arithmetic
         ]
         for site in context.sites
     }
@@ -240,7 +278,7 @@ def _sum_into_one_item(context: Context, lines: Sequence[WordedItem]) -> Item:
 def _quantities_by_site_text(context: Context, totals_by_site: dict[str, Item]) -> str:
     """Return text on how many go to each site. Sites with equal numbers are named together."""
     if len(totals_by_site) == 1 or all(map(has_placeholder_quantity, totals_by_site.values())):
-        return context.escape_and_join_names(totals_by_site)
+        return escape(names_for_cell([*totals_by_site], context.language))
     alike = group_by_key(
         (quantity_with_counter_word(item, context.language), site)
         for site, item in totals_by_site.items()

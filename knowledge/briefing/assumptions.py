@@ -13,6 +13,7 @@ from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
 from knowledge.briefing.emphasis.audience import must_customer_confirm_default
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.subjects import premises
 from knowledge.briefing.subjects.separation import vms_kept_apart
 from knowledge.decisions import WISHES, decisions_for_subject_kind
 from knowledge.estate.assessment.checks.assumed_changes import links_with_assumed_load
@@ -45,6 +46,7 @@ class Affects(StrEnum):
     WITNESS = "witness"
     MIGRATION = "migration"
     MONITORING = "monitoring"
+    POWER = "power"
 
 
 class Premise(StrEnum):
@@ -56,6 +58,10 @@ class Premise(StrEnum):
     SQL_DEVELOPER = "sql-developer"
     SQL_STANDARD = "sql-standard"
     LOOKALIKES = "lookalikes"
+    ONE_DOMAIN = "one-domain"
+    WITNESS_PATH = "witness-path"
+    EXISTING_ASSURANCE = "existing-assurance"
+    UPS = "ups"
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,6 +176,7 @@ def _collect_assumptions(advice: Advice) -> tuple[Assumption, ...]:
         _licences_presumed_owned,
         _guessed_product_assumptions,
         _guest_clusters_inferred_by_import,
+        _premises_of_uptime,
     )
     subjects: dict[tuple[Statement, str], dict[str, None]] = {}
     affected_areas: dict[tuple[Statement, str], Affects] = {}
@@ -380,6 +387,16 @@ def _iscsi_and_isolation_assumptions(advice: Advice) -> Iterator[_Found]:
             yield Affects.ISOLATION, Premise.SELF_CONTAINED, "site", site
 
 
+def _premises_of_uptime(advice: Advice) -> Iterator[_Found]:
+    blueprint = blueprint_of(advice)
+    for name in premises.controllers_taken_for_one_domain(blueprint):
+        yield Affects.METHODS, Premise.ONE_DOMAIN, "workload", name
+    for site in premises.sites_with_remote_witness(blueprint):
+        yield Affects.WITNESS, Premise.WITNESS_PATH, "site", site
+    if blueprint.workloads:
+        yield Affects.POWER, Premise.UPS, "design", ""
+
+
 def _sizing_assumptions(advice: Advice) -> Iterator[_Found]:
     blueprint, answers = blueprint_of(advice), resolved_answers_of(advice).sites
     workloads = blueprint.workloads.values()
@@ -408,6 +425,8 @@ def _ordered_licence_assumptions(advice: Advice) -> Iterator[_Found]:
     is_open = answers.design["software_assurance.sql"].value in (NOT_STATED, UNKNOWN)
     if is_open and any(sql.outgrows_licences for sql in terms.sql.values()):
         yield Affects.LICENCES, Default("software_assurance.sql", "yes"), "design", ""
+    for site in premises.sites_using_existing_sql_licences(blueprint_of(advice)) if is_open else ():
+        yield Affects.LICENCES, Premise.EXISTING_ASSURANCE, "site", site
     editions = {item.of for item in ordered if item.kind is Kind.SQL_LICENCE}
     for name, sql in sorted(terms.sql.items()):
         edition = answers.workloads[name]["sql_edition"]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -18,6 +18,7 @@ from knowledge.estate.blueprint.machine_set import MachineSet, machine_set_from_
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import Shortage
 
+_MIN_SHARED_ROWS = 3
 _TOLD_IF_HARMFUL = (Incident.OTHER_SITE, Incident.ISOLATION, Incident.CONTROLLER)
 
 
@@ -85,6 +86,22 @@ def incidents_outside_main_table(briefing: Briefing) -> list[IncidentGroup]:
         rows = tuple((cell, tuple(workloads)) for cell, workloads in by_cell.items())
         alike.setdefault(rows, []).append(incident)
     return [IncidentGroup(tuple(incidents), rows) for rows, incidents in alike.items()]
+
+
+def with_shared_rows_told_once(groups: Iterable[IncidentGroup]) -> list[IncidentGroup]:
+    """Return the groups, with the many rows that two neighbours share as a group before them."""
+    told: list[IncidentGroup] = []
+    for group in groups:
+        shared = tuple(row for row in group.rows if told and row in told[-1].rows)
+        if len(shared) < _MIN_SHARED_ROWS:
+            told.append(group)
+            continue
+        previous = told.pop()
+        told.append(IncidentGroup((*previous.incidents, *group.incidents), shared))
+        for own in (previous, group):
+            if rest := tuple(row for row in own.rows if row not in shared):
+                told.append(IncidentGroup(own.incidents, rest))
+    return told
 
 
 def remarks_on_recoveries(briefing: Briefing) -> list[Remark]:

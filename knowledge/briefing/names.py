@@ -17,6 +17,8 @@ from knowledge.estate.blueprint.model import Blueprint, Workload
 
 FEW = 4
 """The most names that are listed in full."""
+MAX_IN_CELL = 8
+"""The most names that a table cell lists."""
 EXAMPLES = 2
 """The number of names that are shown as examples of a longer list."""
 _MAX_CHARACTERS = 90

@@ -68,7 +68,7 @@ class Protection:
     restart_standing: Standing
     """How well the outage in ``restart`` meets the system's limit."""
     is_served_during_restore: bool
-    """Whether controllers at other sites answer while this system is restored from a backup."""
+    """Whether controllers at other sites answer while this system is restored or failed over."""
 
 
 class Benefit(StrEnum):
@@ -206,6 +206,12 @@ def _protection_of_workload(
 ) -> Protection:
     copy, method = workload.copy, local_protection_method(blueprint, workload)
     restart, _ = restart_outage(workload, host_down=True, among=work.on_a_host)
+    is_restored = bool(
+        workload.offsite and workload.offsite.kind == Safeguard.BACKUP_RESTORE and not copy
+    )
+    is_replicated = any(
+        vm.is_replica and vm.cluster != workload.cluster for vm in workload.machines
+    )
     return Protection(
         by_guests=_has_redundant_servers_at_own_site(blueprint, workload, method),
         by_hosts=workload.host_layer not in ("", "nothing"),
@@ -215,9 +221,7 @@ def _protection_of_workload(
         target=blueprint.clusters[copy.target].site if copy and copy.is_on_another_cluster else "",
         restart=restart,
         restart_standing=_restart_standing_against_host_outage_limit(workload, restart),
-        is_served_during_restore=bool(
-            workload.offsite and workload.offsite.kind == Safeguard.BACKUP_RESTORE and not copy
-        )
+        is_served_during_restore=(is_restored or is_replicated)
         and _has_peer_controllers_elsewhere(blueprint, workload),
     )
 

@@ -23,7 +23,7 @@ merit.host_cluster_meets_the_need: {en: "VMs at this site have to survive a host
 default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating system hangs.", ja: "ゲスト OS が応答しなくなると、クラスターが仮想マシンを再起動する。"}
 default.monitoring.heartbeat-and-services: {en: "The cluster also restarts a VM when a watched service keeps failing.", ja: "監視対象のサービスが繰り返し停止した場合も、仮想マシンを再起動する。"}
 default.replica_authentication.kerberos: {en: "Within one domain or a trust, it needs no certificates. The traffic is not encrypted.", ja: "同じドメインか信頼関係のあるドメインの間では、証明書が不要である。通信は暗号化されない。"}
-default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain.", ja: "証明書を使用すれば通信が暗号化され、共通のドメインも不要である。"}
+default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain; the alternative, Kerberos, does not encrypt.", ja: "証明書を使用すれば通信が暗号化され、共通のドメインも不要である。もう一方の方式である Kerberos は、通信を暗号化しない。"}
 default.replica_interval.5-minutes: {en: "It is the usual interval, and no requirement calls for a shorter one.", ja: "標準の間隔であり、これより短くする要件はない。"}
 default.placement.dynamic: {en: "Any host may run any VM, so the load can be spread as needed.", ja: "仮想マシンをどのホストでも稼働できるようにし、負荷に応じて分散する。"}
 default.disk_format.vhd: {en: "VHD is the format that these hosts can use.", ja: "このホストで使用できる形式は VHD である。"}

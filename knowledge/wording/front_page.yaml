@@ -1,11 +1,23 @@
 # Page one of the rationale. What stands in braces is filled in, as Markdown.
 title.move: {en: "Moving {site} from vSphere to Hyper-V", ja: "{site}の vSphere から Hyper-V への移行 基本設計書"}
 proposes: {en: "We propose {what}.", ja: "{what}を構成する。"}
-assesses: {en: "This document assesses the platform in operation: {what}.", ja: "本書は、稼働中の基盤 ({what}) を評価する。"}
-assesses.instead: {en: "The cluster in operation at {sites} is not supported as stated. The results therefore describe a fallback, not what runs today: {what}.", ja: "{sites}で稼働中のクラスターは、回答どおりの構成ではサポート対象外である。このため本書は、現状ではなく代替構成 ({what}) を評価する。"}
+stays: {en: "The existing platform stays: {what}.", ja: "{what}は、既設のものを継続して使用する。"}
+changes: {en: "After the changes below, the existing platform consists of {what}.", ja: "既設の基盤は、後述の変更を行ったうえで、{what}として使用する。"}
+adds: {en: "We add {what}.", ja: "{what}を追加する。"}
+not-met: {en: "This design does not meet all requirements: {what}.", ja: "{what}ため、本設計には満たせない要件がある。"}
+fix: {en: "Our recommendation ({decision}): {what}.", ja: "対策として、「{what}」を推奨する ({decision})。"}
+fix.elsewhere: {en: "For the fix that we recommend, see {decision}.", ja: "推奨する対策は、{decision}に示す。"}
+two-layers: {en: "We use a guest cluster for {whom}, as requested; we advise against it ({decision}).", ja: "{whom}には、ご要望によりゲスト クラスターを採用するが、本書では推奨しない ({decision})。"}
+set-up.replication: {en: "Set up replication to {target} for {whom}: {method}.", ja: "{whom}について、{target}へのレプリケーションを設定する ({method})。"}
+set-up.broker: {en: "Add the Hyper-V Replica Broker role to the existing cluster at {sites}.", ja: "{sites}の既設クラスターに、Hyper-V レプリカ ブローカーの役割を追加する。"}
+set-up.certificates: {en: "Install certificates for Hyper-V Replica on the existing hosts at {sites}.", ja: "{sites}の既設ホストに、Hyper-V レプリカ用の証明書を導入する。"}
+assesses: {en: "This document assesses the existing platform: {what}.", ja: "本書は、既設の基盤である{what}を評価する。"}
+assesses.instead: {en: "The existing cluster at {sites} is not supported as specified. The results therefore describe a fallback, not what runs today: {what}.", ja: "{sites}の既設クラスターは、指定どおりの構成ではサポート対象外である。このため本書は、現状ではなく代替構成 ({what}) を評価する。"}
 release: {en: "Hyper-V runs on {release}.", ja: "ホストには{release}の Hyper-V を使用する。"}
 at: {en: "{what} at {site}", ja: "{site}に{what}"}
+at.existing: {en: "{what} at {site}", ja: "{site}の{what}"}
 at-each: {en: "{what} at each of {site}", ja: "{site}にそれぞれ{what}"}
+at-each.existing: {en: "{what} at each of {site}", ja: "{site}の各サイトにある{what}"}
 next: {en: "{one}; {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and {other}", ja: "{one}、{other}"}
 and.many: {en: "{one}; and {other}", ja: "{one}、{other}"}
@@ -25,8 +37,8 @@ storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
 storage.virtual-san: {en: "a virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", ja: "{whom}は、{method}で冗長化する。"}
-copies: {en: "Copies from {sources} are kept at {target}.", ja: "{sources}の複製は、{target}に置く。"}
-copies.many: {en: "Copies are kept at several sites.", ja: "複製は、複数のサイトに分けて置く。"}
+copies: {en: "Replication to {target} covers {vms} at {sources}.", ja: "{sources}の仮想マシン{vms}を、{target}へのレプリケーションの対象とする。"}
+copies.many: {en: "Replicas are kept at several sites.", ja: "レプリカは、複数のサイトに分けて置く。"}
 
 column.event: {en: Event, ja: 事象}
 column.whom: {en: VMs, ja: 対象}
@@ -34,16 +46,16 @@ column.required: {en: Requirement, ja: 要件}
 column.expected: {en: Expected, ja: 設計上の見込み}
 column.status: {en: Status, ja: 判定}
 because: {en: "{what}. {why}", ja: "{what}。{why}"}
-kept: {en: "{what} kept", ja: "保持期間は{what}"}
+kept: {en: "retention of {what}", ja: "保持期間は{what}"}
 available: {en: "{what} available", ja: "使用可能量は{what}"}
 
 buy: {en: To buy, ja: 調達品}
 buy.typical: {en: "The sizes for {whom} are typical values (marked in the appendix); confirm them before ordering.", ja: "{whom}のサイズ (付録の一覧を参照) は、一般的な目安の値である。発注前に実際の値を確認する。"}
-buy.units: {en: "The storage was stated as {gb} GB, which is {tb} TB as drive makers count.", ja: "提示されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
-buy.units.at: {en: "The storage at {site} was stated as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について提示されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
-buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既存のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}
+buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
+buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
+buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
-buy.unsized: {en: "The sizes of the VMs are not stated, so servers and storage cannot be specified yet.", ja: "仮想マシンのサイズが未提示のため、サーバーとストレージの仕様は未確定である。"}
+buy.unsized: {en: "The sizes of the VMs are not specified, so servers and storage cannot be sized yet.", ja: "仮想マシンのサイズが未指定のため、サーバーとストレージの仕様は未確定である。"}
 buy.provisional: {en: "The number of hosts and their licences are provisional until the memory of every VM is known.", ja: "ホストの台数とライセンス数は、すべての仮想マシンのメモリ容量が分かるまでの暫定値である。"}
 buy.fewer: {en: "If the VMs need at most {gb} GB in all, {hosts} hosts may do.", ja: "メモリの合計が {gb} GB 以下であれば、ホスト {hosts} 台で構成できる見込みである。"}
 buy.fewer.at: {en: "At {sites}, {hosts} hosts may do if the VMs of the site need at most {gb} GB in all.", ja: "{sites}は、サイトのメモリの合計が {gb} GB 以下であれば、ホスト {hosts} 台で構成できる見込みである。"}
@@ -55,3 +67,4 @@ risks: {en: Main risks, ja: 主なリスク}
 column.refused: {en: What, ja: 項目}
 column.because: {en: Why not, ja: 理由}
 at-standby: {en: "{what} at the recovery site {site}", ja: "復旧先の{site}に{what}"}
+at-standby.existing: {en: "{what} at the recovery site {site}", ja: "復旧先の{site}にある{what}"}

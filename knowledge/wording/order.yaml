@@ -17,6 +17,7 @@ unconfirmed: {en: "{mark} Could not be confirmed in Microsoft's own terms. Have 
 not-covered: {en: "Not included: client access licences (CALs), other software, boot drives, uplinks, cables, racks, power and support.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、起動用ドライブ、アップリンク、ケーブル、ラック、電源、保守は含まない。"}
 column.site: {en: "Site", ja: "サイト"}
 column.item: {en: "Item", ja: "品目"}
+column.to-configure: {en: "To configure", ja: "設定するもの"}
 column.specification: {en: "Specification", ja: "仕様"}
 column.where: {en: "Where", ja: "設置先"}
 column.quantity: {en: "Quantity", ja: "数量"}
@@ -200,8 +201,6 @@ buy.arrays.unsized: {en: "{n} storage systems", ja: "ストレージ装置{n}台
 buy.arrays.one.unsized: {en: "a storage system", ja: "ストレージ装置 1 台"}
 buy.line: {en: "{n} WAN links for replication", ja: "複製用の回線{n}式"}
 buy.line.one: {en: "a WAN link for replication", ja: "複製用の回線"}
-buy.witness: {en: "{n} file shares for witnesses", ja: "クォーラム監視用の共有{n}式"}
-buy.witness.one: {en: "a file share for the witness", ja: "クォーラム監視用の共有"}
 buy.cores: {en: "{n}", ja: "{n}コア分"}
 buy.windows-licence: {en: "{n} of Windows Server {edition}", ja: "Windows Server {edition} {n}"}
 buy.sql-licence: {en: "{n} of SQL Server {edition}", ja: "SQL Server {edition} {n}"}
@@ -317,6 +316,8 @@ note.small-server.controller-and-shares: {en: "The same server holds the witness
 note.small-server.controller-and-shares-in-vms: {en: "The same server holds the witness shares in a second VM, so that Exchange does not administer the domain controller.", ja: "Exchange にドメイン コントローラーの管理者権限を与えないよう、クォーラム監視用の共有は、同じサーバー上の別の仮想マシンに置く。"}
 note.usb-server: {en: "For {names}, each USB device server needs the USB devices plugged into it. Ask the software vendor for a dongle for each place.", ja: "{names}の USB デバイスは、USB デバイス サーバーごとに必要である。設置場所の数だけドングルを用意できるか、ソフトウェアの提供元に確認する。"}
 backup: {en: "Backup", ja: "バックアップ"}
+witnesses: {en: "Witness shares and disks", ja: "クォーラム監視用の共有とディスク"}
+witnesses.about: {en: "The witnesses {table} are configured, not bought.", ja: "表 {table} のクォーラム監視は、調達品ではなく、構築時に設定する。"}
 note.backup.size: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
 note.backup.size.with-old: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
 note.backup.estimate: {en: "The capacity is an estimate, with a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}

@@ -8,6 +8,7 @@ names.in-tier: {en: "{title}: {name}", ja: "{title}: {name}"}
 names.example: {en: "{name} etc.", ja: "{name} など"}
 names.again: {en: "{name} (as above)", ja: "{name} (再掲)"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
+names.new-controller: {en: "New domain controller", ja: "新規のドメイン コントローラー"}
 method.only-affected: {en: "affects only {name}", ja: "該当は{name}のみ"}
 names.for: {en: "for {name}", ja: "{name}用"}
 plain: {en: "{text}", ja: "{text}"}

@@ -72,6 +72,7 @@ several: {en: "{name} × {count}", ja: "{name} × {count}"}
 new.member: {en: new, ja: 新規}
 new.standby: {en: new standby, ja: 新規の待機系}
 new.witness: {en: new witness, ja: 新規のクォーラム監視用}
+controller: {en: "Domain controller", ja: "ドメイン コントローラー"}
 is-off: {en: "off", ja: 停止中}
 stays: {en: Left out, ja: 対象外}
 column.cluster: {en: Cluster, ja: クラスター}

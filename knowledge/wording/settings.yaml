@@ -12,6 +12,7 @@ title.standalone: {en: Hosts and storage, ja: ホストとストレージ}
 title.networks: {en: Networks of the hosts, ja: ホストのネットワーク}
 title.replica: {en: Settings of Hyper-V Replica, ja: Hyper-V レプリカの設定}
 for: {en: "{whom}: {value}", ja: "{whom}: {value}"}
+layout: {en: "{count} for {names}, with {how}", ja: "{names}用に {count} ポートで{how}"}
 remark: {en: "**{whom}**: {text}", ja: "**{whom}**: {text}"}
 about: {en: "{what}. {text}", ja: "{what}: {text}"}
 upgrade: {en: "The hosts of {whom} go from {start} to {end}.", ja: "{whom}のホストは、{start}から{end}に移行する。"}
@@ -83,8 +84,8 @@ space.not-saved: {en: "VMs are not saved when a host stops, so memory files need
 apart: {en: on different hosts, ja: 別々のホストに配置}
 apart.spread: {en: spread over the hosts, ja: 複数のホストに分散して配置}
 apart.why: {en: "One host failure must not stop them together.", ja: "1 台のホストの障害で、すべてが同時に停止することを防ぐ。"}
-members: {en: "{votes} with a vote (witness: {witness})", ja: "メンバーは {votes} 台、クォーラム監視は{witness}"}
-members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "メンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
+members: {en: "{votes} with a vote (witness: {witness})", ja: "票を持つメンバーは {votes} 台、クォーラム監視は{witness}"}
+members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "票を持つメンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
 members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動フェールオーバーできるのは、過半数の票が残る場合に限られる。}
 members.voteless: {en: "{members}; {count} more at the other site, without a vote", ja: "{members}。このほか、投票権のないメンバーを他サイトに {count} 台置く"}
 services-would-need: {en: "Watching services would also need domain trust, and in each guest a firewall rule and the recovery options of the service.", ja: サービスの監視には、ドメインの信頼関係のほか、ゲストごとにファイアウォールとサービスの回復オプションの設定も必要になる。}
@@ -138,7 +139,7 @@ why.heartbeat-monitoring-is-a-setting: {en: "Enable it for each VM; it needs the
 why.service-monitoring-needs-trust: {en: Guests and hosts need one domain or a trust., ja: ゲストとホストは、同じドメインか、信頼関係のあるドメインに参加させる。}
 why.service-monitoring-needs-firewall: {en: The guest's firewall must allow it., ja: ゲストのファイアウォールで監視を許可する。}
 why.service-monitoring-needs-recovery-options: {en: "Each service's recovery options must include “Take No Action” and must not restart the computer.", ja: サービスの回復オプションには「何もしない」を含め、「コンピューターを再起動する」は使用しない。}
-why.replica-certificate-requirements: {en: "Each host and each broker needs one for its fully qualified name.", ja: "各ホストとブローカーに、その FQDN の証明書が必要である。"}
+why.replica-certificate-requirements: {en: "Each host and each broker needs a certificate for its fully qualified name.", ja: "各ホストとブローカーに、その FQDN の証明書が必要である。"}
 why.replica-broker-per-clustered-site: {en: "A cluster receives replicas only through its broker, also when failing back.", ja: クラスターが複製を受信するには、切り戻しの場合も含めてブローカーが必要である。}
 value.replica-broker-needs-name-and-address: {en: "with a name, an IP address and a computer object", ja: 名前、IP アドレス、コンピューター オブジェクトを用意}
 why.replica-planned-swaps-roles: {en: "The VM is shut down and its last changes are sent, so no data is lost; the two sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、プライマリとレプリカの役割を入れ替えられる。}

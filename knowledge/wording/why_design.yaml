@@ -1,7 +1,7 @@
 # The chapter "Why this design" of the rationale. What stands in braces is filled in, as Markdown.
 column.design: {en: Design, ja: 構成案}
 column.hosts: {en: Hosts, ja: ホスト (台)}
-column.licences: {en: Windows core licences, ja: Windows ライセンス (コア)}
+column.licences: {en: "Windows core licences to buy", ja: "調達する Windows ライセンス (コア)"}
 column.outage-after: {en: "Longest downtime after {events}", ja: "{events}の最長の停止時間"}
 column.outage-after.at: {en: "Longest downtime at {sites} after {events}", ja: "{events}の{sites}の最長の停止時間"}
 column.vms: {en: VMs, ja: 対象}
@@ -151,6 +151,7 @@ copy.extended: {en: "{what} (extended to {site})", ja: "{what} (さらに{site}�
 copy.peers.label: {en: domain controllers at other sites, ja: 他サイトのドメイン コントローラーで代替}
 copy.peers.meanwhile: {en: "A domain controller at another site takes over first; the restore only replaces the lost ones.", ja: "被災時は、まず他サイトのドメイン コントローラーが処理を引き継ぐ。復元は、失われた仮想マシンを戻すために行う。"}
 copy.peers: {en: "The domain controllers need no replica, because those at the other sites hold the same directory.", ja: "ドメイン コントローラーは、ほかのサイトでも同じディレクトリを保持しているため、複製は不要である。"}
+copy.peers.before-replicas: {en: "A running domain controller at another site takes over automatically; the replicas only replace the lost ones.", ja: "被災時は、他サイトで稼働中のドメイン コントローラーが自動で処理を引き継ぐ。レプリカは、失われた仮想マシンを戻すために使用する。"}
 copy.nothing: {en: "This design keeps no replica of {whom} elsewhere. A backup at the same site would be lost too, so without an off-site backup, recovery means a rebuild.", ja: "{whom}は別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.nothing.at-all: {en: "No replica of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.same-site: {en: "The replica of {whom} is at the same site and would be lost with it.", ja: "{whom}のレプリカは同じサイト内にあるため、サイトの被災への備えにはならない。"}
@@ -196,7 +197,7 @@ copy.backup.unassessed: {en: "No requirement covers this, so the time for the re
 variants.array:
   en: Where a site has a storage system, all its hosts depend on it, so it needs redundant controllers and power supplies.
   ja: ストレージ装置を使用するサイトでは、全ホストで 1 台を共用するため、コントローラーと電源を冗長化した機種が必要である。
-variants.only-at: {en: "They differ only at {sites}; hosts and licences are counted for all sites.", ja: "各案で異なるのは、{sites}の構成だけである。ホストとライセンスの数は、全サイトの合計を示す。"}
+variants.only-at: {en: "They differ only at {sites}; hosts and licences to buy are counted for all sites.", ja: "各案で異なるのは、{sites}の構成だけである。ホストの台数と調達するライセンスの数は、全サイトの合計を示す。"}
 variants.name: {en: "{number}: {name}", ja: "案 {number}　{name}"}
 chosen.missed: {en: "meets more requirements than design {number}", ja: "案 {number} より多くの要件を満たす"}
 chosen.by_hand: {en: "restarts VMs automatically, unlike design {number}", ja: "案 {number} と異なり、自動で再起動する"}
@@ -217,6 +218,8 @@ rules-out.site-loss: {en: "It cannot be combined with {method}.", ja: "{method}�
 rules-out.host-loss: {en: "The {method} within the site would have to be given up.", ja: "サイト内の{method}は、構成できなくなる。"}
 instead.site-loss: {en: "It cannot be combined with {method}, so the replication method would change to “{instead}”.", ja: "{method}とは併用できないため、災害対策の複製も{instead}で行うことになる。"}
 instead.host-loss: {en: "It cannot be combined with {method}, so the protection within the site would change to “{instead}”.", ja: "{method}とは併用できないため、サイト内の保護は{instead}で行うことになる。"}
+would-change.host-loss: {en: "The protection within the site would then change to “{instead}”.", ja: "この場合、サイト内の保護は{instead}で行うことになる。"}
+would-change.site-loss: {en: "The replication would then change to “{instead}”.", ja: "この場合、災害対策のレプリケーションは{instead}で行うことになる。"}
 peer-answers: {en: "not needed, because another domain controller answers", ja: "残るドメイン コントローラーが応答するため不要"}
 leaves.site-loss: {en: "That would leave the requirement for a disaster unmet.", ja: "このため、被災時の要件を満たせなくなる。"}
 leaves.host-loss: {en: "That would leave the requirement for a host failure unmet.", ja: "このため、ホスト障害時の要件を満たせなくなる。"}

@@ -86,8 +86,13 @@ def test_the_verdict_says_what_is_refused_and_why(name, language):
 def test_page_one_and_the_summary_cite_the_source_of_the_first_mention(language):
     advice = advice_on("no-persistent-reservations")
     lead = FIRST_MENTIONS["no-persistent-reservations"][language == "ja"][0]
-    (paragraph,) = (line for line in report(advice, language).splitlines() if lead in line)
-    assert "\\[1\\]" in paragraph
+    page_one = report(advice, language).partition("\n## 2")[0]
+    (paragraph,) = (line for line in page_one.splitlines() if lead.rstrip(".。") in line)
+    assert paragraph.startswith("**")
+    ground = briefing_of(advice).misses[0].rows[0].ground
+    reason = refusal_reason_sentences(ground, language)[0].text.rstrip(".。")
+    assert page_one.count(reason) == 1
+    assert f"{reason} \\[1\\]" in page_one
     assert lead in json.loads(assessment_json(advice, language))["summary"]
 
 

@@ -38,7 +38,7 @@ def test_the_verdict_and_the_misses_begin_with_the_same_requirement():
     advice = advised(["name: Main, host_release: 2022, host_count: 1"], [APP])
     text = page_one(advice)
     first = misses(text)[0]
-    assert verdict(advice) in text
+    assert f"Not met for APP: {first['Requirement'].lower()}" in text
     assert f"Not met for APP: {first['Requirement'].lower()}" in verdict(advice)
     assert len(misses(text)) == len(briefing_of(advice).misses)
 

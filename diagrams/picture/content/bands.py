@@ -206,7 +206,9 @@ def _band_of_copies_at_target(
         workloads=home.workloads,
         rank=home.rank,
         machines=machines,
-        names=home.names,
+        names=words.label_of_added_controllers(home.workloads, home.names)
+        if route.product == CONTROLLER and state is not State.OFF
+        else home.names,
         line=line,
         method=home.method,
         total=copy_count_chip(len(machines), state, route, words),
@@ -237,13 +239,14 @@ def _label_for_how_copy_is_started(
 
 
 def _band_for_added_domain_controller(key: int, machine: Machine, words: Words) -> Band:
+    names = words.label_of_names_only(words.system_names_of_workloads([machine.workload]))
     return Band(
         key=key,
         card=machine.cluster,
         home=machine.cluster,
         workloads=(),
         machines=(machine,),
-        names=words.label_of_names_only(words.system_names_of_workloads([machine.workload])),
+        names=words.label_of_added_controllers([machine.workload], names),
         line=words.label_for_wording_key("method.added"),
         method=Method.CONTROLLERS,
         total=vm_count_chip(1, State.ACTIVE, words),

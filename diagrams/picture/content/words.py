@@ -107,6 +107,12 @@ class Words:
             self._systems[chosen] = tuple(map(spell_out_invisible_characters, names))
         return self._systems[chosen]
 
+    def label_of_added_controllers(self, workloads: Iterable[str], usual: Label) -> Label:
+        """Return ``usual``, unless it would call a new domain controller by the old ones' names."""
+        if all(is_known_only_by_vm_names(self._blueprint, name) for name in workloads):
+            return self.label_of_names_only([self.text("names.new-controller")])
+        return usual
+
     @cached_property
     def counts_vms_instead_of_systems(self) -> bool:
         """Whether the picture counts VMs, because some of them belong to no named system."""

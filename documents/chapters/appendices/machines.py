@@ -15,6 +15,7 @@ from facts.question_bank import by_id
 from facts.releases import WINDOWS_SERVER
 from facts.sections.left_out import LeftOut
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.names import is_known_only_by_vm_names
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import CONTROLLER, Machine, Role, Workload
@@ -176,6 +177,12 @@ def _marked_name(
     """Return the name of a row's machines, marked if they are new or switched off."""
     vm = alike[0]
     name = escape(vm.name) or context.display_names([workload.name])
+    if (
+        is_new
+        and workload.product == CONTROLLER
+        and is_known_only_by_vm_names(context.blueprint, workload.name)
+    ):
+        name = context.text("scope.controller")
     if len(alike) > 1:
         name = context.text("scope.several", name=name, count=len(alike))
     role = Role.MEMBER if workload.product == CONTROLLER else vm.role  # no DC is a standby

@@ -423,6 +423,8 @@ def _conflict_with_other_method_text(context: Context, method: Method) -> str:
         lost = context.option_name("second_copy", HYPER_V_REPLICA)
     key = f"why_design.{'instead' if instead else 'rules-out'}.{conflict.chosen.event}"
     objection = conflict.refused and conflict.refused.objection
+    if instead and not objection:  # no rule forbids the pair; we would only propose another
+        key = f"why_design.would-change.{conflict.chosen.event}"
     marks = (
         context.citations.assign_and_format_source_numbers([strongest_cited_record(objection)])
         if objection

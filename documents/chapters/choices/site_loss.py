@@ -119,7 +119,11 @@ def _sentence_on_proposed_copy_targets(context: Context) -> Iterator[str]:
 
 def _remarks_on_second_copy(context: Context, workload: Workload) -> Iterator[str]:
     if protections_by_workload(context.advice)[workload.name].is_served_during_restore:
-        yield context.text("why_design.copy.peers.meanwhile")
+        yield context.text(
+            "why_design.copy.peers.before-replicas"
+            if workload.copy
+            else "why_design.copy.peers.meanwhile"
+        )
     decision = context.advice.decision("second_copy", workload.name)
     required = any(need.event is Event.SITE for need in workload.requirements)
     if decision.fallback == "nothing" and not required:

@@ -56,12 +56,7 @@ def host_networks_section(context: Context) -> Iterator[str]:
 
 
 def _networks_table(context: Context) -> Iterator[str]:
-    rows = [
-        [context.with_subject_in_parentheses(name, whom), *cells]
-        for (name, *cells), whom in _distinct_entries_with_site_names(
-            context, _network_rows_of_site
-        )
-    ]
+    rows = list(_network_rows_of_all_sites(context))
     head = context.column_headings(
         "network", "ports", "redundancy", "switch", "role", area="settings"
     )
@@ -69,6 +64,26 @@ def _networks_table(context: Context) -> Iterator[str]:
         used = 4 if all(row[4] == "–" for row in rows) else 5
         title = context.text("settings.title.networks")
         yield from context.table_with_caption(title, head[:used], [row[:used] for row in rows])
+
+
+def _network_rows_of_all_sites(context: Context) -> Iterator[list[str]]:
+    """Yield each network once for all sites at which it differs in nothing but its ports."""
+    by_site = _entries_by_site_or_cluster(context, _network_rows_of_site)
+    alike = group_by_key(
+        ((name, *settings), (ports, site))
+        for site, rows in by_site.items()
+        for name, ports, *settings in rows
+    )
+    for (name, *settings), places in alike.items():
+        sites, by_ports = [site for _, site in places], group_by_key(places)
+        whom = context.display_names(sites, "site") if len(sites) < len(by_site) else ""
+        cell = context.join_with_strong_separator(
+            context.with_subject_in_parentheses(
+                ports, context.display_names(own, "site") if len(by_ports) > 1 else ""
+            )
+            for ports, own in by_ports.items()
+        )
+        yield [context.with_subject_in_parentheses(name, whom), cell, *settings]
 
 
 def _entries_by_site_or_cluster(

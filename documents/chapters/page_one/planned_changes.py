@@ -1,4 +1,4 @@
-"""Page one: the planned changes, each with its present and new value, and the VMs to add."""
+"""Page one: the planned changes, what existing hosts get, and the VMs to add."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ from collections.abc import Iterator, Sequence
 from documents.chapters import scope
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.writing.context import Context
+from documents.writing.grouping import group_by_key
 from documents.writing.markdown import bullets, escape
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.load import gives_link_barely_enough_speed
+from knowledge.briefing.subjects.additions import additions_to_existing_hosts
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.text.estate.planned_changes import (
     group_identical_changes,
@@ -25,6 +27,7 @@ def planned_changes_section(context: Context) -> Iterator[str]:
         _planned_change_bullet_text(context, changes)
         for changes in group_identical_changes(context.blueprint.planned.values())
     ]
+    items += _tasks_on_existing_hosts(context)
     added = sum(system.added for system in briefing_of(context.advice).systems)
     additions = list(scope.added_vm_sentences(context))
     if added > _MAX_NAMED_VMS:
@@ -41,3 +44,24 @@ def _planned_change_bullet_text(context: Context, changes: Sequence[PlannedChang
     if gives_link_barely_enough_speed(briefing_of(context.advice), changes[0]):
         texts.append(context.text("planned.no-spare", mbps=f"{changes[0].value:,}"))
     return context.join_sentences(texts)
+
+
+def _tasks_on_existing_hosts(context: Context) -> Iterator[str]:
+    additions = additions_to_existing_hosts(context.blueprint)
+    routes = group_by_key(
+        ((target, context.built_option_text(context.advice.decision("second_copy", name))), name)
+        for name, target in additions.targets.items()
+    )
+    for (target, method), names in routes.items():
+        whom = context.display_names(names)
+        yield context.text(
+            "front_page.set-up.replication", target=escape(target), whom=whom, method=method
+        )
+    for key, sites in (
+        ("broker", additions.broker_sites),
+        ("certificates", additions.certificate_sites),
+    ):
+        if sites:
+            yield context.text(
+                f"front_page.set-up.{key}", sites=context.display_names(sites, "site")
+            )

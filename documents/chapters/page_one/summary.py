@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from documents.chapters import purchase, scope
+from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, planned_changes, requirements
 from documents.chapters.page_one.titles import heading_or_bold_title
@@ -15,19 +15,27 @@ from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.question_bank import UNKNOWN
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.emphasis.opening import (
+    decision_that_fixes_first_miss,
+    decisions_on_built_guest_clusters,
+)
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
+from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.text.catalogue import LANGUAGES, join_with_catalogue_separators, phrase
 from knowledge.text.estate.machine_sets import join_names_with_and
 from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import guest_protection_label
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.estate.verdict import (
+    headline_and_remarks,
     status_and_wish_sentences,
 )
+from knowledge.text.search.customer_decisions import decision_text
 
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
+_MAX_FIX_CHARACTERS = 120
 
 
 def report_title(context: Context) -> str:
@@ -45,16 +53,8 @@ def report_title(context: Context) -> str:
 
 def page_one_blocks(context: Context) -> Iterator[str]:
     """Yield the Markdown blocks of page one, for a reader who reads nothing else."""
-    on_status, on_wishes = status_and_wish_sentences(briefing_of(context.advice), context.language)
-    verdict = _sentences_with_footnotes(context, on_status)
-    wishes = _sentences_with_footnotes(context, on_wishes)
-    proposal = [
-        _hosts_per_site_sentences(context),
-        *_copy_destination_sentences(context),
-        _added_guest_methods_sentences_if_few(context),
-    ]
     yield from _project_background_paragraphs(context)
-    yield context.join_sentences([f"**{verdict}**", *proposal, wishes])
+    yield _opening_paragraph(context)
     yield scope.scope_summary_paragraph(context)
     if "physical" in context.drawings:
         yield from figure_with_caption(context, context.drawings, "physical")
@@ -68,6 +68,47 @@ def page_one_blocks(context: Context) -> Iterator[str]:
         yield purchases
     yield from decision_tables.main_risks_list(context)
     yield from decision_tables.customer_decision_tables(context)
+
+
+def _opening_paragraph(context: Context) -> str:
+    """Return the result in bold, its fix, what is built, and where that is against our advice."""
+    advice, language = context.advice, context.language
+    headline, remarks = headline_and_remarks(briefing_of(advice), language)
+    layered = decisions_on_built_guest_clusters(advice)
+    opposed = [
+        own for own in layered if not decision_text(advice, own, language).agreement.is_in_order
+    ]
+    in_decisions = [
+        Unfollowed(name, "guest_layer", "guest-cluster")
+        for own in layered
+        for name in own.decision.workloads
+    ]
+    _, wishes = status_and_wish_sentences(briefing_of(advice), language, without=in_decisions)
+    names = [name for own in opposed for name in own.decision.workloads]
+    texts = [
+        f"**{escape(headline)}**",
+        _sentences_with_footnotes(context, remarks),
+        _recommended_fix_sentence(context),
+        _hosts_per_site_sentences(context),
+        *_copy_destination_sentences(context),
+        _added_guest_methods_sentences_if_few(context, without=names),
+    ]
+    if opposed:
+        numbers = format_decision_numbers(context, [own.number for own in opposed])
+        whom = context.display_names(names)
+        texts.append(context.text("front_page.two-layers", whom=whom, decision=numbers))
+    return context.join_sentences([*texts, _sentences_with_footnotes(context, wishes)])
+
+
+def _recommended_fix_sentence(context: Context) -> str:
+    """Return the fix of the gravest miss. A long one is left to the table of decisions."""
+    if not (numbered := decision_that_fixes_first_miss(context.advice)):
+        return ""
+    label = decision_text(context.advice, numbered, context.language).choices[0].label
+    decision = format_decision_numbers(context, [numbered.number])
+    if len(label) > _MAX_FIX_CHARACTERS:
+        return context.text("front_page.fix.elsewhere", decision=decision)
+    return context.text("front_page.fix", decision=decision, what=escape(label.rstrip(".。")))
 
 
 def _project_background_paragraphs(context: Context) -> Iterator[str]:
@@ -86,73 +127,88 @@ def _sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) ->
 
 
 def _hosts_per_site_sentences(context: Context) -> str:
-    """Return a sentence that names the hosts of each site; equal sites are named together.
-
-    If all sites have the same known release, a second sentence names the release.
-    """
-    blueprint = context.blueprint
-    if not context.sites:
-        return ""
+    """Return sentences on the existing hosts and the new ones, and on a release that all share."""
     releases = {site: _host_release_name_if_known(context, site) for site in context.sites}
-    common = set(releases.values()) if len(set(releases.values())) == 1 else set()
-    machines = Counter(
-        workload.site for workload in context.workloads for _ in workload.stated_members
-    )
-    targets = {
-        blueprint.clusters[workload.copy.target].site
-        for workload in context.workloads
-        if workload.copy
-    }
+    common = next(iter(releases.values())) if len(set(releases.values())) == 1 else ""
+    refused = list(filter(context.blueprint.is_running_cluster_refused, context.sites))
+    texts = [
+        context.text(
+            f"front_page.{key}",
+            what=_hosts_at_sites(context, sites, {} if common else releases),
+            sites=context.display_names(refused, "site"),
+        )
+        for key, sites in _sites_by_wording_key(context).items()
+        if sites
+    ]
+    if common:
+        texts.append(context.text("front_page.release", release=common))
+    return context.join_sentences(texts)
+
+
+def _sites_by_wording_key(context: Context) -> dict[str, list[str]]:
+    """Return the existing sites and the new ones, each under the key of their sentence."""
+    blueprint = context.blueprint
+    existing = [site for site in context.sites if _is_existing(context, site)]
+    new = [site for site in context.sites if site not in existing]
+    if any(map(blueprint.is_running_cluster_refused, existing)):
+        key = "assesses.instead"
+    elif any(own.entity == "site" and own.name in existing for own in blueprint.planned):
+        key = "changes"
+    else:
+        key = "stays" if new else "assesses"
+    return {key: existing, "adds" if existing else "proposes": new}
+
+
+def _is_existing(context: Context, site: str) -> bool:
+    return all(cluster.existing for cluster in context.blueprint.clusters_at(site))
+
+
+def _hosts_at_sites(context: Context, sites: Sequence[str], releases: Mapping[str, str]) -> str:
+    """Return a phrase that names the hosts of each site; equal sites are named together."""
+    blueprint = context.blueprint
+    targets = {blueprint.clusters[own.copy.target].site for own in context.workloads if own.copy}
     alike = group_by_key(
         (
             (
                 context.with_subject_in_parentheses(
                     _describe_site_hosts_and_storage(context, blueprint.clusters_at(site)),
-                    "" if common else releases[site],
+                    releases.get(site, ""),
                 ),
-                site in targets and not machines[site],
+                site in targets and site not in blueprint.workloads_by_site,
             ),
             site,
         )
-        for site in context.sites
+        for site in sites
     )
     places = [
-        _append_site_names(context, what, sites, is_standby=is_standby)
-        for (what, is_standby), sites in alike.items()
+        _append_site_names(context, what, names, is_standby=is_standby)
+        for (what, is_standby), names in alike.items()
     ]
-    existing = all(cluster.existing for cluster in blueprint.clusters.values())
     last = "front_page.and.many" if len(places) > 2 else "front_page.and"
-    what = join_with_catalogue_separators(places, context.language, last, "front_page.next")
-    texts = [context.text("front_page.assesses" if existing else "front_page.proposes", what=what)]
-    if refused := [site for site in context.sites if blueprint.is_running_cluster_refused(site)]:
-        names = context.display_names(refused, "site")
-        texts = [context.text("front_page.assesses.instead", sites=names, what=what)]
-    if release := "".join(common):
-        texts.append(context.text("front_page.release", release=release))
-    return context.join_sentences(texts)
+    return join_with_catalogue_separators(places, context.language, last, "front_page.next")
 
 
 def _copy_destination_sentences(context: Context) -> Iterator[str]:
     """Yield sentences that say to which site the copies of each site go.
 
-    Yield nothing if all copies go to one site that has no workloads, because the proposal names
-    that site already. If there are many target sites, only refer to the section on site loss.
+    If there are many target sites, only refer to the section on site loss.
     """
     clusters = context.blueprint.clusters
-    routes = dict.fromkeys(
-        (clusters[workload.copy.target].site, workload.site)
+    by_target = group_by_key(
+        (clusters[workload.copy.target].site, workload)
         for workload in context.workloads
         if workload.copy and workload.copy.is_on_another_cluster
     )
-    sources = group_by_key(routes)
-    if len(sources) == 1 and context.blueprint.workloads_by_site.keys().isdisjoint(sources):
-        return
-    if len(sources) > _MAX_TARGETS:
+    if len(by_target) > _MAX_TARGETS:
         yield context.with_section_reference(context.text("front_page.copies.many"), "site-loss")
         return
-    for target, sites in sources.items():
-        whom = context.display_names(sites, "site")
-        yield context.text("front_page.copies", sources=whom, target=escape(target))
+    for target, workloads in by_target.items():
+        yield context.text(
+            "front_page.copies",
+            vms=context.vm_count_text(sum(len(own.stated_members) for own in workloads)),
+            sources=context.display_names((own.site for own in workloads), "site"),
+            target=escape(target),
+        )
 
 
 def _append_site_names(
@@ -170,6 +226,8 @@ def _append_site_names(
     key = "at-standby" if is_standby else "at"
     if len(sites) > 1:
         key = "at-each"
+    if _is_existing(context, sites[0]):
+        key = f"{key}.existing"
     return context.text(f"front_page.{key}", what=what, site=context.display_names(sites, "site"))
 
 
@@ -214,7 +272,7 @@ def _describe_hosts_of_one_platform(context: Context, clusters: Sequence[Cluster
     return context.text("report.foremost", option=text) if "platform" in first.undecided else text
 
 
-def _added_guest_methods_sentences_if_few(context: Context) -> str:
+def _added_guest_methods_sentences_if_few(context: Context, *, without: Collection[str]) -> str:
     """Return sentences on the in-guest methods for which the design adds VMs.
 
     Domain controllers are left out. The result is empty if there are many methods; chapter 3 lists
@@ -224,6 +282,7 @@ def _added_guest_methods_sentences_if_few(context: Context) -> str:
         (guest_protection_label(workload, context.language), workload.name)
         for workload in context.workloads
         if workload.guest_layer not in ("", "nothing")
+        and workload.name not in without
         and workload.product != CONTROLLER
         and any(vm.is_added_by_design for vm in workload.machines_in_roles(Role.MEMBER))
     )

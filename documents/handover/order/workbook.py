@@ -19,13 +19,14 @@ from documents.handover.workbooks.spreadsheet import (
 from documents.writing.markdown import visible_single_line
 from facts.sections.prices import Kind, unit_price_for_code
 from knowledge.advice import Advice
-from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.evaluate import Assessment, assessment_of
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.prices import (
     NEEDS_PRICE,
     cost_of_priced_items,
     item_cost,
     items_missing_required_price,
+    items_to_buy,
 )
 from knowledge.guidance import guidance, sources
 from knowledge.search.proposals.variants import proposal_of
@@ -68,12 +69,12 @@ def order_workbook(advice: Advice, language: str) -> bytes:
 
 def unordered_items_of_other_variants_and_editions(advice: Advice) -> list[Item]:
     """Return the items that are not ordered, but whose prices could change what is ordered."""
-    order = assessment_of(advice).order_items
+    order = _items_to_quote(assessment_of(advice))
     items = [*order]
     items += [
         item
         for other in proposal_of(advice).variants
-        for item in assessment_of(other.advice).order_items
+        for item in _items_to_quote(assessment_of(other.advice))
     ]
     items += [
         replace(item, of=edition)
@@ -104,8 +105,10 @@ class _OrderBook:
         verdict = visible_single_line(design_verdict_with_sources(self.assessment, self.language))
         open_points = order_caveat_sentences(self.assessment, self.language)
         note = "\n".join((verdict, *open_points, self.translate("order.book.instruction")))
-        sheet = self._add_item_sheet("order.title", note, [*_COLUMNS], self.assessment.order_items)
-        if self.assessment.order_items:
+        sheet = self._add_item_sheet(
+            "order.title", note, [*_COLUMNS], _items_to_quote(self.assessment)
+        )
+        if _items_to_quote(self.assessment):
             self._write_amount_formulas(sheet)
             self._write_totals_and_missing_price_count(sheet)
         else:
@@ -183,11 +186,11 @@ class _OrderBook:
         return item_with_specification_text(owner.blueprint, item, self.language)
 
     def _item_cell_range(self, column: str) -> str:
-        return f"${column}${_FIRST}:${column}${_FIRST + len(self.assessment.order_items) - 1}"
+        return f"${column}${_FIRST}:${column}${_FIRST + len(_items_to_quote(self.assessment)) - 1}"
 
     def _write_amount_formulas(self, sheet: Worksheet) -> None:
         codes, prices = self._item_cell_range("H"), self._item_cell_range("E")
-        for row, item in enumerate(self.assessment.order_items, _FIRST):
+        for row, item in enumerate(_items_to_quote(self.assessment), _FIRST):
             same_item = f'IFERROR(C{row}*AVERAGEIF({codes},H{row},{prices}),"")'
             formula = f"IF(ISNUMBER(E{row}),C{row}*E{row},{same_item})"
             self._write_formula_in_amount_column(
@@ -195,7 +198,7 @@ class _OrderBook:
             )
 
     def _write_totals_and_missing_price_count(self, sheet: Worksheet) -> None:
-        order, amounts = self.assessment.order_items, self._item_cell_range("F")
+        order, amounts = _items_to_quote(self.assessment), self._item_cell_range("F")
         row = _FIRST + len(order)
         sites = dict.fromkeys(item.site for item in order)
         for site in sites if len(sites) > 1 else ():
@@ -248,3 +251,7 @@ class _OrderBook:
                     ]
         for note in order_list_footnotes(self.language):
             yield [Cell(), Cell(), Cell(note), Cell()]
+
+
+def _items_to_quote(assessment: Assessment) -> list[Item]:
+    return items_to_buy(assessment.order_items, assessment.blueprint.terms.prices)

@@ -153,10 +153,21 @@ def group_systems_into_classes(
     classes = []
     for traits, parts in alike.items():
         plain = _largest_alike_set_of_unnamed_workloads(blueprint, parts, recoveries)
-        parts.sort(key=lambda part: (criticality_sort_key(part), part.name in plain))
+        parts.sort(
+            key=lambda part: (
+                criticality_sort_key(part),
+                part.name in plain,
+                -_unnamed_vm_count(blueprint, part),
+            )
+        )
         plain_count = sum(part.name in plain for part in parts)
         classes.append(SystemClass(traits, tuple(parts), plain_count=plain_count))
     return tuple(classes)
+
+
+def _unnamed_vm_count(blueprint: Blueprint, part: Workload) -> int:
+    """Return the size of a part that has no system name, and so nothing else to be ranked by."""
+    return len(part.stated_members) if is_known_only_by_vm_names(blueprint, part.name) else 0
 
 
 def _largest_alike_set_of_unnamed_workloads(

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
 
-from knowledge.estate.assessment.checks.load import required_load_cases
+from knowledge.estate.assessment.checks.load import cluster_load_rows, required_load_cases
 from knowledge.estate.assessment.evaluate import Assessment
-from knowledge.estate.assessment.model import Measure
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.capacity.site_capacity import cluster_capacity
 
 NEARLY_FULL_PERCENT = 95
 RESOURCES = (Measure.MEMORY, Measure.PROCESSORS, Measure.DISK)
@@ -84,8 +85,42 @@ class Utilisation:
 
 def utilisation_by_cluster(assessment: Assessment) -> Mapping[str, Utilisation]:
     """Return the utilisation of every cluster, by cluster name."""
+    worst = _worst_usages(assessment.rows)
+    return {
+        name: Utilisation(
+            tuple(worst[name, kind] for kind in RESOURCES if (name, kind) in worst),
+            (name, Measure.MEMORY) in worst
+            and _needs_more_hosts_for_vm_placement(assessment, name),
+        )
+        for name in assessment.blueprint.clusters
+    }
+
+
+def percent_used_before_growth(assessment: Assessment) -> Mapping[tuple[str, Measure], int]:
+    """Return the worst-case use at today's sizes, by cluster and resource; empty without growth."""
+    grown = assessment.blueprint.clusters
+    if not any(cluster.growth_percent for cluster in grown.values()):
+        return {}
+    clusters = {name: replace(cluster, growth_percent=0) for name, cluster in grown.items()}
+    blueprint = replace(assessment.blueprint, clusters=clusters)
+    rows = (
+        row
+        for cluster in clusters.values()
+        for row in cluster_load_rows(blueprint, cluster, cluster_capacity(blueprint, cluster))
+        if isinstance(row, Row)
+    )
+    return {key: usage.percent_used for key, usage in _worst_usages(rows).items()}
+
+
+def _needs_more_hosts_for_vm_placement(assessment: Assessment, name: str) -> bool:
+    blueprint = assessment.blueprint
+    cases = required_load_cases(blueprint, blueprint.clusters[name], assessment.capacities[name])
+    return any(case.memory.packing_bound for _, case, _ in cases)
+
+
+def _worst_usages(rows: Iterable[Row]) -> dict[tuple[str, Measure], Usage]:
     worst: dict[tuple[str, Measure], Usage] = {}
-    for row in assessment.rows:
+    for row in rows:
         if row.measure in RESOURCES and row.required and row.achieved and row.achieved[0] > 0:
             needed = int(dict(row.values).get("with_reserve", row.required))
             usage = Usage(
@@ -101,17 +136,4 @@ def utilisation_by_cluster(assessment: Assessment) -> Mapping[str, Utilisation]:
             worst[key] = max(
                 worst.get(key, usage), usage, key=lambda candidate: candidate.percent_used
             )
-    return {
-        name: Utilisation(
-            tuple(worst[name, kind] for kind in RESOURCES if (name, kind) in worst),
-            (name, Measure.MEMORY) in worst
-            and _needs_more_hosts_for_vm_placement(assessment, name),
-        )
-        for name in assessment.blueprint.clusters
-    }
-
-
-def _needs_more_hosts_for_vm_placement(assessment: Assessment, name: str) -> bool:
-    blueprint = assessment.blueprint
-    cases = required_load_cases(blueprint, blueprint.clusters[name], assessment.capacities[name])
-    return any(case.memory.packing_bound for _, case, _ in cases)
+    return worst

@@ -12,6 +12,7 @@ from knowledge.briefing.assumptions import (
     Premise,
     TypicalSizes,
 )
+from knowledge.briefing.subjects.premises import sql_cores_saved_by_assurance
 from knowledge.estate.blueprint.backup import METHOD
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.capacity.replica_changes import RANGE
@@ -45,6 +46,10 @@ def assumption_text(blueprint: Blueprint, assumption: Assumption, language: str)
         )
     if statement is Premise.DAILY_CHANGE:
         return phrase("assessment.assumed-change.statement", language, **guidance()[RANGE].values)
+    if statement is Premise.EXISTING_ASSURANCE and (
+        cores := sql_cores_saved_by_assurance(blueprint)
+    ):
+        return phrase("limits.existing-assurance.cost", language, cores=f"{cores:,}")
     return phrase(f"limits.{statement}", language)
 
 

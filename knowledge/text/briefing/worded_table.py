@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from knowledge.briefing.names import Form, display_name_for_workload_set
+from knowledge.briefing.names import MAX_IN_CELL, Form, display_name_for_workload_set
 from knowledge.briefing.outcomes.table import Section, Table, TableRow
 from knowledge.briefing.standing import Standing
 from knowledge.estate.blueprint.model import Blueprint
@@ -27,7 +27,6 @@ from knowledge.text.estate.machine_sets import (
 
 SIGNS = {Standing.NOT_MET: "×", Standing.AT_RISK: "!", Standing.UNKNOWN: "?", Standing.MET_IF: "△"}
 """The sign for each standing that needs attention, so that colour is never the only cue."""
-_MAX_LISTED = 12
 """The most systems that a row lists in full, where the usual name would only give examples."""
 
 
@@ -75,7 +74,7 @@ def _systems_of_row_text(row: TableRow, blueprint: Blueprint, language: str) -> 
         return phrase("briefing.rest", language, vms=vm_count_text(name.count, language))
     if name.form is Form.SOME:
         systems = system_names_largest_first(blueprint, row.workloads, language)
-        if len(systems) <= _MAX_LISTED:
+        if len(systems) <= MAX_IN_CELL:
             return join_names_with_and(systems, language)
     return display_name_for_subjects(blueprint, row.workloads, language, start=True)
 

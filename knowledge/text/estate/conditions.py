@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.conditions import Condition
+from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.text.catalogue import first_existing_phrase, phrase
@@ -42,8 +45,26 @@ def condition_placeholder_values(
         "sites": display_name_for_subjects(blueprint, condition.sites, language, "site"),
         "whom": display_name_for_subjects(blueprint, condition.workloads, language),
         "settings": comma_list(_setting_texts(blueprint, condition, language), language),
+        "layout": _port_layout_text(blueprint, condition, language),
         "presumed": join_phrases_for_table_cell(dict.fromkeys(presumed), language),
     }
+
+
+def _port_layout_text(blueprint: Blueprint, condition: Condition, language: str) -> str:
+    """Return the ports of a host that confirming its networks records; else nothing."""
+    texts = []
+    for site in condition.sites if condition.proviso is Proviso.NETWORKS else ():
+        ports = blueprint.clusters_at(site)[0].host.ports
+        for (kinds, how), count in Counter((own.networks, own.redundancy) for own in ports).items():
+            names = comma_list(
+                (phrase(f"settings.network.{own}", language) for own in kinds), language
+            )
+            keys = (f"{area}option.network_redundancy.{how}" for area in ("settings.", ""))
+            redundancy = first_existing_phrase(keys, language)
+            texts.append(
+                phrase("settings.layout", language, names=names, count=count, how=redundancy)
+            )
+    return join_phrases_for_table_cell(dict.fromkeys(texts), language)
 
 
 def _setting_texts(blueprint: Blueprint, condition: Condition, language: str) -> list[str]:

@@ -13,6 +13,7 @@ from facts.tiers import QUESTION as TIER
 from knowledge.briefing.names import (
     EXAMPLES,
     FEW,
+    MAX_IN_CELL,
     Form,
     Label,
     display_name_for_workload_set,
@@ -25,7 +26,6 @@ from knowledge.text.catalogue import join_with_catalogue_separators, phrase
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.sentences import comma_list, join_phrases_for_table_cell
 
-_MAX_SITES = 8
 _PAIR = 2
 
 
@@ -72,7 +72,17 @@ def display_name_for_subjects(
         return _name_for_many_sites(blueprint, unique, language, start=start)
     if kind == "site":
         unique = [_site_or_cluster_name(blueprint, name, language) for name in unique]
+    if len(unique) > MAX_IN_CELL:
+        return names_for_cell(unique, language)
     return join_names_with_and(unique, language)
+
+
+def names_for_cell(names: Sequence[str], language: str) -> str:
+    """List the names that fit into a table cell, and count the others."""
+    listed = comma_list(names[:MAX_IN_CELL], language)
+    if others := names[MAX_IN_CELL:]:
+        return phrase("machine_sets.more", language, names=listed, count=f"{len(others):,}")
+    return listed
 
 
 def name_for_vms_of_workloads(
@@ -162,7 +172,7 @@ def _name_for_many_sites(
     if len(sites) == len(blueprint.sites):
         key = "machine_sets.all.start" if start else "machine_sets.all"
         return phrase(key, language, count=count)
-    if len(sites) > _MAX_SITES:
+    if len(sites) > MAX_IN_CELL:
         return _examples_and_count_text(sites, count, language)
     return join_names_with_and(sites, language)
 
@@ -175,13 +185,13 @@ def _site_or_cluster_name(blueprint: Blueprint, name: str, language: str) -> str
 
 
 def system_names_with_vm_counts(systems: Iterable[str], language: str) -> str:
-    """List each system once, with its number of VMs if above one. The input has a name per VM."""
+    """List the largest systems, with their VMs counted if several. The input has a name per VM."""
     counts = Counter(systems)
-    return comma_list(
-        (
+    return names_for_cell(
+        [
             phrase("documents.join.of", language, what=name, who=count) if count > 1 else name
             for name, count in counts.most_common()
-        ),
+        ],
         language,
     )
 

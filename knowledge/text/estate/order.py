@@ -24,6 +24,7 @@ from knowledge.estate.assessment.ordering.prices import (
     cost_of_priced_items,
     item_cost,
     items_missing_required_price,
+    items_to_buy,
 )
 from knowledge.estate.blueprint.model import Blueprint, Site
 from knowledge.estate.blueprint.parts import ALTERNATE, Ownership, Part, PartKind
@@ -247,7 +248,7 @@ def main_items_summed_by_kind(order: Iterable[Item]) -> list[Item]:
             details=(),
             change=item.change if item.kind is Kind.UPGRADE else None,
         )
-        for item in order
+        for item in items_to_buy(order, {})
     )
     return [item for item in items if item.kind not in MINOR_KINDS] or [*items]
 
@@ -321,7 +322,7 @@ def order_tables_by_site(assessment: Assessment, language: str) -> Iterator[Site
                 format_money(unit_price_for_code(item.price_code, prices)),
                 format_money(item_cost(item, prices)),
             )[: len(columns)]
-            for item in assessment.order_items
+            for item in items_to_buy(assessment.order_items, prices)
             if item.site == site
         )
         topics = {phrase("order.hardware", language): hardware_notes(assessment, site)}

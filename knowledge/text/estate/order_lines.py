@@ -14,7 +14,7 @@ from knowledge.estate.assessment.ordering.hardware import (
 )
 from knowledge.estate.assessment.ordering.item import FOR_SMALL_SERVER, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
-from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.planning.storage_parts import virtual_san_mirror_ports_per_host
 from knowledge.guidance import figure
@@ -46,7 +46,6 @@ _PART_OF = {
 }
 """Kinds of item that are priced separately, each with the kind of device that includes it."""
 _LICENCES = (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE)
-_SHARES = ("file-share", "usb-share", "third-place", ALTERNATE)
 _GB_IN_TB = 1000
 
 
@@ -68,7 +67,9 @@ def main_purchases_text(order: Sequence[Item], language: str) -> str:
     if (arrays := kinds.get(Kind.STORAGE_SYSTEM)) and (space := kinds.get(Kind.ARRAY_CAPACITY)):
         del texts[space.kind]
         texts[arrays.kind] = _storage_systems_with_capacity_text(arrays, space, language)
-    texts.update(_link_and_witness_share_count_texts(order, language))
+    if links := sum(item.kind is Kind.LINE for item in order):
+        key = f"order.buy.{Kind.LINE}.one" if links == 1 else f"order.buy.{Kind.LINE}"
+        texts[Kind.LINE] = phrase(key, language, n=links)
     things = [text for kind, text in texts.items() if kind not in _LICENCES]
     things += dict.fromkeys(_planned_upgrade_text(item, language) for item in changing)
     licences = [
@@ -86,17 +87,6 @@ def main_purchases_text(order: Sequence[Item], language: str) -> str:
     editions = join_with_catalogue_separators(licences, language, "machine_sets.and")
     cores = phrase("order.buy.licences", language, licences=editions)
     return join_with_catalogue_separators([*things, cores], language, "order.buy.last")
-
-
-def _link_and_witness_share_count_texts(order: Sequence[Item], language: str) -> dict[Kind, str]:
-    links = sum(item.kind is Kind.LINE for item in order)
-    shares = sum(item.count for item in order if item.kind is Kind.WITNESS and item.of in _SHARES)
-    texts = {}
-    for kind, count in ((Kind.LINE, links), (Kind.WITNESS, shares)):
-        if count:
-            key = f"order.buy.{kind}.one" if count == 1 else f"order.buy.{kind}"
-            texts[kind] = phrase(key, language, n=count)
-    return texts
 
 
 def _planned_upgrade_text(item: Item, language: str) -> str:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import partial
 
 from knowledge.briefing.briefing import Briefing
@@ -47,15 +47,33 @@ def design_verdict_with_sources(assessment: Assessment, language: str) -> str:
 
 
 def status_and_wish_sentences(
-    briefing: Briefing, language: str
+    briefing: Briefing, language: str, *, without: Collection[Unfollowed] = ()
 ) -> tuple[list[SourcedText], list[SourcedText]]:
     """Return the sentences on the status and those on wishes, which share one paragraph.
 
     A reason that explains both the first miss and a wish is given once, with the miss.
     """
     status = design_status_sentences(briefing, language)
-    wishes = discouraged_and_unfollowed_wish_sentences(briefing.blueprint, language)
+    wishes = discouraged_and_unfollowed_wish_sentences(
+        briefing.blueprint, language, without=without
+    )
     return status, [sentence for sentence in wishes if sentence not in status]
+
+
+def headline_and_remarks(briefing: Briefing, language: str) -> tuple[str, list[SourcedText]]:
+    """Return the result and the sentences after it, for a page whose table gives the reasons."""
+    headline, *remarks = design_status_sentences(briefing, language)
+    if not (remarks and briefing.misses) or briefing.assessment.denied_conditions:
+        return headline.text, remarks
+    miss = briefing.misses[0]
+    reasons = [shared_reason_for_miss(miss, briefing.blueprint, language)]
+    if ground := miss.rows[0].ground:
+        reasons += refusal_reason_sentences(ground, language)
+    remarks = [remark for remark in remarks if remark not in reasons]
+    if ground and not ground.finding and briefing.overall_status is Standing.NOT_MET:
+        refused = remarks[0].text.rstrip(".。")
+        return phrase("front_page.not-met", language, what=refused), remarks[1:]
+    return headline.text, remarks
 
 
 def design_status_text(briefing: Briefing, language: str) -> str:
@@ -161,15 +179,16 @@ def discouraged_and_unfollowed_wishes_text(blueprint: Blueprint, language: str) 
 
 
 def discouraged_and_unfollowed_wish_sentences(
-    blueprint: Blueprint, language: str
+    blueprint: Blueprint, language: str, *, without: Collection[Unfollowed] = ()
 ) -> Iterator[SourcedText]:
     """Yield the discouraged wishes and the wishes not followed, each kind followed by its reasons.
 
-    A wish is named once, with all sites or workloads that have it.
+    A wish is named once, with all sites or workloads that have it. ``without`` are discouraged
+    wishes that the caller tells itself.
     """
     discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
     for key, wishes in (
-        ("wishes.discouraged", discouraged),
+        ("wishes.discouraged", [wish for wish in discouraged if wish not in without]),
         ("assessment.unfollowed", blueprint.unfollowed),
     ):
         alike = group_by_key((blueprint.grounds_of_wishes[wish], wish.name) for wish in wishes)

@@ -141,7 +141,7 @@ def test_the_overview_marks_a_fallback_however_many_clusters_it_sums_up(sound_si
 def test_a_sound_running_cluster_is_told_as_it_runs():
     advice = advised({"App": {}}, [RUNNING])
     assert not misses(advice)
-    assert "the platform in operation: a cluster of 4 hosts" in report(advice, "en")
+    assert "the existing platform: a cluster of 4 hosts" in report(advice, "en")
 
 
 UPGRADED = SQL | {"product_release": 2019, "planned": {"product_release": 2025}}

@@ -54,3 +54,15 @@ def total(order: Sequence[Item], prices: Prices) -> Decimal | None:
         if prices and not items_missing_required_price(order, prices)
         else None
     )
+
+
+def items_to_buy(order: Iterable[Item], prices: Prices) -> list[Item]:
+    """Return an order without the witness shares and LUNs, which are only configured.
+
+    One that the user has given a price stays, so that the lines add up to the total.
+    """
+    return [
+        item
+        for item in order
+        if item.kind is not Kind.WITNESS or item.of == "cloud" or item_cost(item, prices)
+    ]
