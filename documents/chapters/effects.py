@@ -13,6 +13,7 @@ from knowledge.briefing.incidents import (
     Remark,
     equipment_assumptions_of_simulated_failures,
     incidents_outside_main_table,
+    only_repeats_host_failure,
     remarks_on_recoveries,
     with_shared_rows_told_once,
 )
@@ -59,7 +60,9 @@ def _table_of_limits_missing_from_page_one(context: Context) -> Iterator[str]:
 
 def _table_of_incidents_missing_from_page_one(context: Context) -> Iterator[str]:
     """Yield the table with its notes. It has a status column only if some row is required."""
-    groups, language = incidents_outside_main_table(briefing_of(context.advice)), context.language
+    briefing, language = briefing_of(context.advice), context.language
+    every = incidents_outside_main_table(briefing)
+    groups = [group for group in every if not only_repeats_host_failure(briefing, group)]
     has_status = any(group.has_requirement for group in groups)
     rows = []
     for group in with_shared_rows_told_once(groups):
@@ -82,7 +85,10 @@ def _table_of_incidents_missing_from_page_one(context: Context) -> Iterator[str]
     )
     yield from context.table_with_caption(context.text("rationale.section.failures"), head, rows)
     cells = (cell for group in groups for cell, _ in group.rows)
-    yield context.join_sentences(footnotes_for_cells(cells, language)[1:])  # page one has the first
+    _, *notes = footnotes_for_cells(cells, language)  # page one has the first
+    if len(groups) < len(every):
+        notes.insert(0, context.text("effects.like-host-failure"))
+    yield context.join_sentences(notes)
 
 
 def _format_system_names(context: Context, names: Sequence[str]) -> str:

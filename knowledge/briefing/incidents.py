@@ -88,6 +88,19 @@ def incidents_outside_main_table(briefing: Briefing) -> list[IncidentGroup]:
     return [IncidentGroup(tuple(incidents), rows) for rows, incidents in alike.items()]
 
 
+def only_repeats_host_failure(briefing: Briefing, group: IncidentGroup) -> bool:
+    """Tell whether a group is a host failure during maintenance that is like any other."""
+    if group.incidents != (Incident.HOST_IN_MAINTENANCE,) or group.has_requirement:
+        return False
+    alone = briefing.recoveries_by_workload(Incident.HOST)
+    during = {name: _effect_of(cell) for cell, names in group.rows for name in names}
+    return during == {name: _effect_of(recovery.cell) for name, recovery in alone.items()}
+
+
+def _effect_of(cell: Cell) -> tuple[object, ...]:
+    return cell.way, cell.provider, cell.outage.worst, cell.loss.worst
+
+
 def with_shared_rows_told_once(groups: Iterable[IncidentGroup]) -> list[IncidentGroup]:
     """Return the groups, with the many rows that two neighbours share as a group before them."""
     told: list[IncidentGroup] = []
@@ -98,9 +111,11 @@ def with_shared_rows_told_once(groups: Iterable[IncidentGroup]) -> list[Incident
             continue
         previous = told.pop()
         told.append(IncidentGroup((*previous.incidents, *group.incidents), shared))
-        for own in (previous, group):
-            if rest := tuple(row for row in own.rows if row not in shared):
-                told.append(IncidentGroup(own.incidents, rest))
+        told += (
+            IncidentGroup(own.incidents, rest)
+            for own in (previous, group)
+            if (rest := tuple(row for row in own.rows if row not in shared))
+        )
     return told
 
 

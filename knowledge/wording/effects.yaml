@@ -20,6 +20,7 @@ remark.recovery-points: {en: "Recovery points of Hyper-V Replica, if kept, cover
 remark.outside-backup: {en: "A backup from the hosts may leave out data on shared or directly attached disks.", ja: "共有ディスクや直接接続のディスクのデータは、ホスト側のバックアップから漏れるおそれがある。"}
 remark.local-users: {en: "Only local users are served; other sites cannot be reached.", ja: "サイト内では利用できる。他サイトとは通信できない。"}
 presumed: {en: "These results assume that {what}.", ja: "以上は、{what}を前提とする。"}
+like-host-failure: {en: "A host failure has the same effect while another host is in maintenance.", ja: "別のホストの保守中にホストが故障した場合も、影響は通常のホスト障害と同じである。"}
 next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}

@@ -109,7 +109,8 @@ def test_use_today_does_not_depend_on_growth(seed):
     count, growth = draw.randint(2, 9), draw.randint(5, 80)
     advice = advised(f"product: other, instances: {count}", site=f"growth_percent: {growth}")
     today = percent_used_before_growth(assessment_of(advice))
-    assert today["Hull", Measure.MEMORY] == ceil(100 * count * 20 / (2 * 200))
+    (cluster,) = blueprint_of(advice).clusters_at("Hull")
+    assert today[cluster.name, Measure.MEMORY] == ceil(100 * count * 20 / (2 * 200))
 
 
 def test_a_witness_disk_is_configured_and_not_bought():
@@ -123,3 +124,10 @@ def test_a_witness_disk_is_configured_and_not_bought():
 @pytest.mark.parametrize(("names", "end"), [("ABCDEFGH", "G, H"), ("ABCDEFGHIJ", "H and 2 more")])
 def test_a_cell_lists_at_most_eight_names(names, end):
     assert system_names_with_vm_counts(names, "en").endswith(end)
+
+
+@pytest.mark.parametrize(("count", "fits_on_one"), [(2, True), (15, False)])
+def test_a_host_failure_during_maintenance_has_rows_only_if_it_is_worse(count, fits_on_one):
+    site = "wishes: {witness: disk}"
+    text = report(advised(f"product: other, instances: {count}", site=site), "en")
+    assert ("has the same effect while another host" in text) == fits_on_one
