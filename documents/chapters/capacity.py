@@ -99,12 +99,9 @@ def capacity_section(context: Context) -> Iterator[str]:
 def _load_table(
     context: Context, rows: Sequence[Sequence[str]], *, has_places: bool, has_growth: bool
 ) -> Iterator[str]:
-    """Return the table, without the columns for the place and for today's use where needless."""
-    uses = ("use-today", "use-grown") if has_growth else ("use",)
-    skipped = 0 if has_places else 1
-    head = context.column_headings(*_COLUMNS, *uses, area="load")[skipped:]
-    cells = ([*row[skipped : len(_COLUMNS)], *row[-len(uses) :]] for row in rows)
-    numeric = range(2 - skipped, len(head))
+    skipped, use = 0 if has_places else 1, "use-with-growth" if has_growth else "use"
+    head = context.column_headings(*_COLUMNS, use, area="load")[skipped:]
+    cells, numeric = (row[skipped:] for row in rows), range(2 - skipped, len(head))
     return context.table_with_caption(context.text("load.title"), head, cells, numeric)
 
 
@@ -237,7 +234,7 @@ def shared_row_label(context: Context, labels: Sequence[str]) -> str:
 def _load_rows_of_cluster(
     context: Context, cluster: Cluster, use: Utilisation, today: Mapping[tuple[str, Measure], int]
 ) -> Iterator[tuple[str, ...]]:
-    """Yield resource, needed, available, use today and use with growth for each resource."""
+    """Yield resource, needed, available and use for a cluster's processors, memory and disks."""
     usages = {usage.resource: usage for usage in use.usages}
     for resource in _ORDER:
         name = context.text(f"sizing.resource.{resource}")
@@ -248,18 +245,16 @@ def _load_rows_of_cluster(
             percent = _mark_at_least_if_incomplete(
                 context, f"{usage.percent_used} %", usage.complete
             )
-            now = today.get((cluster.name, resource))
             available = context.with_subject_in_parentheses(
                 _format_resource_amount(context, usage, usage.offered),
                 _fullest_failure_case_label(context, cluster, usage),
             )
-            yield (
-                name,
-                needed,
-                available,
-                _mark_at_least_if_incomplete(context, f"{now} %", usage.complete) if now else "–",
-                f"**{percent}**" if usage is use.limiting_resource else percent,
-            )
+            if usage is use.limiting_resource:
+                percent = f"**{percent}**"
+            if now := today.get((cluster.name, resource)):
+                before = _mark_at_least_if_incomplete(context, f"{now} %", usage.complete)
+                percent = f"{before} → {percent}"
+            yield name, needed, available, percent
     space = context.assessment.capacities[cluster.name].space
     if Measure.DISK not in usages and space.needed.disks:
         needed = _mark_at_least_if_incomplete(
@@ -271,7 +266,6 @@ def _load_rows_of_cluster(
             context.text("sizing.resource.disk"),
             needed,
             _ordered_storage_capacity_text(context, cluster),
-            "–",
             "–",
         )
 
@@ -355,7 +349,6 @@ def _link_bandwidth_rows(context: Context) -> Iterator[list[str]]:
             context.text("load.bandwidth"),
             format_mbps_range(load.least, load.most, context.language),
             available,
-            "–",
             use,
         ]
 

@@ -46,7 +46,6 @@ class Affects(StrEnum):
     WITNESS = "witness"
     MIGRATION = "migration"
     MONITORING = "monitoring"
-    POWER = "power"
 
 
 class Premise(StrEnum):
@@ -389,12 +388,12 @@ def _iscsi_and_isolation_assumptions(advice: Advice) -> Iterator[_Found]:
 
 def _premises_of_uptime(advice: Advice) -> Iterator[_Found]:
     blueprint = blueprint_of(advice)
-    for name in premises.controllers_taken_for_one_domain(blueprint):
-        yield Affects.METHODS, Premise.ONE_DOMAIN, "workload", name
+    if premises.counts_on_controllers_of_one_domain(blueprint):
+        yield Affects.METHODS, Premise.ONE_DOMAIN, "design", ""
     for site in premises.sites_with_remote_witness(blueprint):
         yield Affects.WITNESS, Premise.WITNESS_PATH, "site", site
     if blueprint.workloads:
-        yield Affects.POWER, Premise.UPS, "design", ""
+        yield Affects.METHODS, Premise.UPS, "design", ""
 
 
 def _sizing_assumptions(advice: Advice) -> Iterator[_Found]:

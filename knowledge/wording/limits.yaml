@@ -20,7 +20,6 @@ area.witness: {en: The witness, ja: クォーラム監視}
 area.migration: {en: Live migration, ja: ライブ マイグレーション}
 area.monitoring: {en: VM monitoring, ja: 仮想マシンの監視}
 area.backup: {en: Recovery from data corruption, ja: データ破損時の復旧}
-area.power: {en: "Recovery from a power failure", ja: "停電からの復旧"}
 area.isolation: {en: "The result for a site that is cut off", ja: "回線断時の判定"}
 guessed: {en: "{product} runs on the {vms} whose entries in the inventory suggest it.", ja: "台帳の記載から判別した{vms}では、{product}が稼働している。"}
 all-assumed: {en: "`advise.py hangs-on` tries each of these and says what would be chosen instead.", ja: "それぞれを変えた場合の結果は、`advise.py hangs-on` で確認できる。"}
@@ -43,7 +42,7 @@ self-contained: {en: "The systems that must run while the WAN link is down need 
 lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No failover is assumed.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時のフェールオーバーは見込まない。"}
 typical: {en: "The role's typical values are right for {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
 guest-cluster: {en: "VMs that share a disk in the inventory form one guest cluster.", ja: "インベントリでディスクを共有している仮想マシンは、1 つのゲスト クラスターを構成している。"}
-one-domain: {en: "The domain controllers serve one domain.", ja: "ドメイン コントローラーは、すべて同じドメインのものである。"}
+one-domain: {en: "Domain controllers that stand in for each other serve one domain.", ja: "相互に代替するドメイン コントローラーは、同じドメインに属する。"}
 witness-path: {en: "The network path to the cloud or remote witness does not run through a VM of the cluster, such as a virtual firewall.", ja: "クラウドや他拠点のクォーラム監視へは、クラスター上の仮想マシン (仮想ファイアウォールなど) を経由せずに接続できる。"}
 existing-assurance: {en: "The existing SQL Server licences have Software Assurance.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。"}
 existing-assurance.cost: {en: "The existing SQL Server licences have Software Assurance; without it, this design needs {cores} more core licences.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。付いていない場合は、{cores} コア分の追加が必要である。"}

@@ -16,7 +16,11 @@ from documents.handover.word.document import WordDocument
 from documents.writing.context import Context
 from documents.writing.markdown import join_blocks
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.incidents import incidents_outside_main_table
+from knowledge.briefing.incidents import (
+    incidents_outside_main_table,
+    only_repeats_host_failure,
+    with_shared_rows_told_once,
+)
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Status
 from knowledge.text.briefing.what_happens import incident_heading, standing_label
@@ -101,10 +105,10 @@ def check_recoveries(design, found, language):
     check_table(briefing, lines, language, status_in)
     told = {(name, kind.event) for kind in briefing.main_incidents for name in blueprint.workloads}
     _, *lines = table_with(found, "briefing.column.system", 1, language)
+    every = incidents_outside_main_table(briefing)
+    groups = [group for group in every if not only_repeats_host_failure(briefing, group)]
     rows = [
-        (group, names)
-        for group in incidents_outside_main_table(briefing)
-        for _, names in group.rows
+        (group, names) for group in with_shared_rows_told_once(groups) for _, names in group.rows
     ]
     for line, (group, names) in zip(lines, rows, strict=True):
         workloads = (blueprint.workloads[name] for name in names)

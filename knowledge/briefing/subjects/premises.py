@@ -9,13 +9,12 @@ from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
 from knowledge.estate.licensing.sql import paid_instances_by_cluster, sql_licences_to_order
 
 
-def controllers_taken_for_one_domain(blueprint: Blueprint) -> list[str]:
-    """Return the workloads whose listed domain controllers count as each other's partners."""
-    names: set[str] = set()
-    for directory in set(blueprint.directories.values()):
-        if sum(len(blueprint.workloads[name].stated_members) for name in directory) > 1:
-            names.update(directory)
-    return sorted(names)
+def counts_on_controllers_of_one_domain(blueprint: Blueprint) -> bool:
+    """Tell whether several listed domain controllers count as each other's partners."""
+    return any(
+        sum(len(blueprint.workloads[name].stated_members) for name in directory) > 1
+        for directory in set(blueprint.directories.values())
+    )
 
 
 def sites_with_remote_witness(blueprint: Blueprint) -> list[str]:
