@@ -99,6 +99,6 @@ def test_the_example_of_methods(run):
 def test_the_example_of_the_order_list(run):
     _, design, _ = example_of("sizing.md")
     _, _, table = example_of("order.md")
-    in_the_table = ("server", "storage-system", "switch", "witness", "windows-licence")
+    in_the_table = ("server", "storage-system", "switch", "windows-licence")
     lines = [line for line in run("assess", design)["order"] if line["kind"] in in_the_table]
     assert [int(quantity) for *_, quantity in table] == [line["quantity"] for line in lines]

@@ -46,16 +46,7 @@ from knowledge.text.estate.order_lines import (
 )
 from knowledge.text.sentences import capitalise_first_letter
 
-_ELSEWHERE = (
-    "space",
-    "pool",
-    "switches",
-    "line-suffices",
-    "reserve",
-    "typical",
-    "balancer",
-    "application-licences",
-)
+_ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
 """Keys of the notes on the order list that other sections or the appendices show."""
 _BACKUP_ARITHMETIC = (
     "backup.size",

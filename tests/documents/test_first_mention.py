@@ -92,7 +92,7 @@ def test_page_one_and_the_summary_cite_the_source_of_the_first_mention(language)
     ground = briefing_of(advice).misses[0].rows[0].ground
     reason = refusal_reason_sentences(ground, language)[0].text.rstrip(".。")
     assert page_one.count(reason) == 1
-    assert f"{reason} \\[1\\]" in page_one
+    assert "\\[1\\]" in page_one.partition(reason)[2].partition("|")[0]
     assert lead in json.loads(assessment_json(advice, language))["summary"]
 
 

@@ -95,12 +95,13 @@ def test_the_order_says_why_a_standby_needs_no_sql_licence(outage, has_standby):
     assert ("standby" in licence["Specification"]) == has_standby
 
 
-def test_page_one_counts_every_witness_share_of_the_order_list():
-    text = report(example("reference-design-2022"), "en")
-    shares = (row for row in rows(text, "Specification") if row["Item"].startswith("File share"))
+def test_the_appendix_counts_every_witness_share_and_page_one_buys_none():
+    advice = example("reference-design-2022")
+    witnesses = rows(appendices(advice, "en")["details"], "To configure")
+    shares = (row for row in witnesses if row["To configure"].startswith("File share"))
     # one each for the DAG and the availability group, and the DAG's alternate
     assert sum(int(row["Quantity"]) for row in shares) == 3
-    assert "3 file shares" in chapter(text, "1. Summary")
+    assert "share" not in chapter(report(advice, "en"), "To buy")
 
 
 def test_methods_for_like_servers_show_the_restart_of_the_slowest():

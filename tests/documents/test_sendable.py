@@ -201,7 +201,8 @@ def test_a_shortened_resiliency_period_is_a_setting_and_a_risk():
 
 def test_each_system_is_told_with_its_own_recovery_site():
     text = report(advised(DEPOTS), "en")
-    assert "Replication to Nagoya covers 1 VM at Osaka." in chapter(text, "Summary")
+    # Dispatch, and the two domain controllers that it needs
+    assert "Replication to Nagoya covers 3 VMs at Osaka." in chapter(text, "Summary")
     assert "replicates Dispatch to Nagoya;" in chapter(text, "Loss of the site")
     assert "replicates Parcels and Stock to Osaka;" in chapter(text, "Loss of the site")
     assert text.index("**Osaka**") < text.index("**Fukuoka**")

@@ -151,8 +151,8 @@ def test_new_storage_shows_one_percentage_with_its_planned_free_space():
     (bars,) = (part.proto.body for part in at.get("html") if "class='load-bars'" in part.proto.body)
     assert f"Disk <b>{disk.percent_used} %" in bars
     text = report(advice, "en").replace("\xa0", " ")
-    (row,) = (row for row in rows(text, "Resource", "Use") if row["Resource"] == "Disk space")
-    assert row["Use"] == f"{disk.percent_used} %"
+    (row,) = (row for row in rows(text, "Resource", "Needed") if row["Resource"] == "Disk space")
+    assert row["Use today → with growth"].endswith(f"% → {disk.percent_used} %")
 
 
 def after(design, answers):

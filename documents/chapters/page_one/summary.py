@@ -32,6 +32,7 @@ from knowledge.text.estate.verdict import (
     status_and_wish_sentences,
 )
 from knowledge.text.search.customer_decisions import decision_text
+from knowledge.text.sentences import first_sentence
 
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
@@ -106,7 +107,7 @@ def _recommended_fix_sentence(context: Context) -> str:
         return ""
     label = decision_text(context.advice, numbered, context.language).choices[0].label
     decision = format_decision_numbers(context, [numbered.number])
-    if len(label) > _MAX_FIX_CHARACTERS:
+    if len(label) > _MAX_FIX_CHARACTERS or first_sentence(label, context.language) != label:
         return context.text("front_page.fix.elsewhere", decision=decision)
     return context.text("front_page.fix", decision=decision, what=escape(label.rstrip(".。")))
 
