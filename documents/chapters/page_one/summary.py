@@ -14,11 +14,11 @@ from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.question_bank import UNKNOWN
-from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.emphasis.opening import (
+from knowledge.briefing.answers.opening import (
     decision_that_fixes_first_miss,
     decisions_on_built_guest_clusters,
 )
+from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.reasoning.explain.unfollowed import Unfollowed
