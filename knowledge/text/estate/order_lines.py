@@ -67,9 +67,7 @@ def main_purchases_text(order: Sequence[Item], language: str) -> str:
     if (arrays := kinds.get(Kind.STORAGE_SYSTEM)) and (space := kinds.get(Kind.ARRAY_CAPACITY)):
         del texts[space.kind]
         texts[arrays.kind] = _storage_systems_with_capacity_text(arrays, space, language)
-    if links := sum(item.kind is Kind.LINE for item in order):
-        key = f"order.buy.{Kind.LINE}.one" if links == 1 else f"order.buy.{Kind.LINE}"
-        texts[Kind.LINE] = phrase(key, language, n=links)
+    texts.update(_link_count_text_by_kind(order, language))
     things = [text for kind, text in texts.items() if kind not in _LICENCES]
     things += dict.fromkeys(_planned_upgrade_text(item, language) for item in changing)
     licences = [
@@ -87,6 +85,12 @@ def main_purchases_text(order: Sequence[Item], language: str) -> str:
     editions = join_with_catalogue_separators(licences, language, "machine_sets.and")
     cores = phrase("order.buy.licences", language, licences=editions)
     return join_with_catalogue_separators([*things, cores], language, "order.buy.last")
+
+
+def _link_count_text_by_kind(order: Sequence[Item], language: str) -> dict[Kind, str]:
+    links = sum(item.kind is Kind.LINE for item in order)
+    key = f"order.buy.{Kind.LINE}.one" if links == 1 else f"order.buy.{Kind.LINE}"
+    return {Kind.LINE: phrase(key, language, n=links)} if links else {}
 
 
 def _planned_upgrade_text(item: Item, language: str) -> str:
