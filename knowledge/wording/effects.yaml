@@ -5,7 +5,7 @@ conditions: {en: "These results depend on {what} ({decisions}).", ja: "以上の
 misses: {en: Requirements unmet or in doubt, ja: 未達または要確認の要件}
 disk: {en: "{need}; with checkpoints, logs and free space, {gb} GB ({tb} TB)", ja: "{need}。チェックポイント、ログ、空き領域を含めると {gb} GB ({tb} TB)"}
 
-about: {en: "The table {table} shows the events that the summary leaves out. Those that no requirement covers have no status.", ja: "その他の事象での動作を表 {table} に示す。要件のない事象は判定しない。"}
+about: {en: "The table {table} shows the other events; only required ones have a status.", ja: "その他の事象での動作を表 {table} に示す。要件のない事象は判定しない。"}
 about.not-required: {en: "The table {table} shows the events that the summary leaves out. No requirement covers them.", ja: "その他の事象での動作を表 {table} に示す。いずれも要件の指定はない。"}
 remarks: {en: "**{event}**: {remarks}", ja: "**{event}**: {remarks}"}
 applies-to: {en: "(applies to {whom})", ja: "(対象: {whom})"}
@@ -25,5 +25,5 @@ next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}
 limits: {en: Recovery targets of each system, ja: システムごとの復旧目標}
-limits.about: {en: "The summary shows only the strictest target of a row. The table {table} gives each system's own, as RTO / RPO.", ja: "概要の表は、各行で最も厳しい目標だけを示す。システムごとの RTO / RPO を表 {table} に示す。"}
+limits.about: {en: "The table {table} gives each system's own RTO / RPO.", ja: "システムごとの RTO / RPO を表 {table} に示す。"}
 limits.systems: {en: Targets of, ja: 対象}

@@ -5,7 +5,7 @@ column.remedy: {en: What to do, ja: 対策}
 critical: {en: "Critical:", ja: 重大}
 accepted: {en: "Accepted ({decisions}).", ja: "受容する ({decisions})。"}
 see-decision: {en: "See {decisions}.", ja: "{decisions}による。"}
-assumed: {en: "The assumptions {table} were not specified. If one does not hold, the design needs a review.", ja: "表 {table} の事項は、指定がないため仮定した。相違がある場合は設計を見直す。"}
+assumed: {en: "If an assumption {table} does not hold, the design needs a review.", ja: "表 {table} の事項は、指定がないため仮定した。相違がある場合は設計を見直す。"}
 details.title: {en: "Further assumptions", ja: "その他の前提条件"}
 details: {en: "The assumptions {table} describe what will be ordered and set up, or say that nothing more was asked for.", ja: "表 {table} は、調達と構築の際に満たす条件と、追加の要望がないものとした事項である。"}
 column.assumption: {en: We assume, ja: 前提条件}
@@ -30,7 +30,7 @@ ignored: {en: "{count} specified answers, which other answers leave without effe
 times: {en: "Actual downtime. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
 operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
-others: {en: "Backup products, security and access rights, and performance tuning, which this document does not cover.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
+others: {en: "Backup products, security and access rights, and performance tuning.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
 column.whom: {en: Applies to, ja: 対象}
 risks: {en: "The risks that remain are listed {table}.", ja: "本設計に残るリスクを表 {table} に示す。"}
 everybody: {en: "All", ja: "全体"}
@@ -42,7 +42,7 @@ self-contained: {en: "The systems that must run while the WAN link is down need 
 lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No failover is assumed.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時のフェールオーバーは見込まない。"}
 typical: {en: "The role's typical values are right for {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
 guest-cluster: {en: "VMs that share a disk in the inventory form one guest cluster.", ja: "インベントリでディスクを共有している仮想マシンは、1 つのゲスト クラスターを構成している。"}
-one-domain: {en: "Domain controllers that stand in for each other serve one domain.", ja: "相互に代替するドメイン コントローラーは、同じドメインに属する。"}
+one-domain: {en: "Redundant domain controllers serve one domain.", ja: "相互に代替するドメイン コントローラーは、同じドメインに属する。"}
 witness-path: {en: "The network path to the cloud or remote witness does not run through a VM of the cluster, such as a virtual firewall.", ja: "クラウドや他拠点のクォーラム監視へは、クラスター上の仮想マシン (仮想ファイアウォールなど) を経由せずに接続できる。"}
 existing-assurance: {en: "The existing SQL Server licences have Software Assurance.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。"}
 existing-assurance.cost: {en: "The existing SQL Server licences have Software Assurance; without it, this design needs {cores} more core licences.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。付いていない場合は、{cores} コア分の追加が必要である。"}

@@ -70,7 +70,7 @@ witness.disk-is-lost: {en: "A disk witness would be lost with its location, unle
 witness.at-the-site: {en: "It is on site, because the cluster must keep running while the WAN link is down.", ja: "回線の障害中も稼働を続けるため、同じサイト内に置く。"}
 witness.no-azure: {en: A cloud witness would need Azure., ja: クラウド監視には Azure への接続が必要になる。}
 storage.proposed: {en: "Our proposal.", ja: "指定がないため提案する。"}
-storage.stated: {en: This storage is fixed for the design., ja: ストレージの方式は確定済みである。}
+storage.stated: {en: This storage is fixed., ja: ストレージの方式は確定済みである。}
 storage.s2d: {en: It needs no storage system., ja: ストレージ装置が不要である。}
 storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不要である。}
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}
@@ -135,7 +135,7 @@ why.virtual-fibre-channel-needs-npiv: {en: The adapters and the SAN must support
 value.anti-affinity-class-names: {en: "by anti-affinity", ja: "アンチアフィニティを設定"}
 value.enforced-anti-affinity-is-set-for-the-cluster: {en: enforced for the whole cluster, ja: クラスター全体で強制}
 value.affinity-rules-from-2022: {en: and by an affinity rule, ja: アフィニティ ルールも作成}
-why.heartbeat-monitoring-is-a-setting: {en: "Enable it for each VM; it needs the integration service in the guest.", ja: 仮想マシンごとに有効にし、ゲストで統合サービスを稼働させる。}
+why.heartbeat-monitoring-is-a-setting: {en: "Enable it per VM; it needs the guest's integration service.", ja: 仮想マシンごとに有効にし、ゲストで統合サービスを稼働させる。}
 why.service-monitoring-needs-trust: {en: Guests and hosts need one domain or a trust., ja: ゲストとホストは、同じドメインか、信頼関係のあるドメインに参加させる。}
 why.service-monitoring-needs-firewall: {en: The guest's firewall must allow it., ja: ゲストのファイアウォールで監視を許可する。}
 why.service-monitoring-needs-recovery-options: {en: "Each service's recovery options must include “Take No Action” and must not restart the computer.", ja: サービスの回復オプションには「何もしない」を含め、「コンピューターを再起動する」は使用しない。}
@@ -171,7 +171,7 @@ title.support: {en: Support period of the hosts, ja: ホストのサポート期
 path.rolling: {en: "The cluster can be upgraded node by node, one release at a time ({releases}).", ja: "クラスターは、ノードを 1 台ずつ、1 バージョンごとにアップグレードできる ({releases})。"}
 path.new-cluster: {en: "The cluster cannot be upgraded node by node; a later release needs a new cluster.", ja: ノードを 1 台ずつアップグレードできないため、移行には新しいクラスターが必要である。}
 path.in-place: {en: "The hosts can be upgraded in place to a later release ({releases}).", ja: "ホストは、新しいバージョン ({releases}) にインプレース アップグレードできる。"}
-elsewhere: {en: "A separate document, “Notes for the engineer”, has the tasks for building and operation, and further advice.", ja: "構築と運用の作業、およびその他の留意点は、別紙「構築担当者向けの補足資料」に示す。"}
+elsewhere: {en: "A separate document, “Notes for the engineer”, covers building and operation.", ja: "構築と運用の作業、およびその他の留意点は、別紙「構築担当者向けの補足資料」に示す。"}
 resiliency_period.why: {en: "The cluster waits less for a host that has lost contact, which shortens the downtime.", ja: "通信が途絶えたホストを待つ時間を縮め、停止時間を短くする。"}
 resiliency_period.rests: {en: "The restart times in this document hold only with this setting.", ja: "本書の再起動の所要時間は、この設定を前提とする。"}
 

@@ -193,7 +193,7 @@ copy.in-both-places.with: {en: "a server in each location; {what}", ja: "両方�
 copy.in-both-places: {en: "a server in each location", ja: "両方の建物にサーバーを配置"}
 copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元することになる。"}
 copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "失われるデータは、最大で直近の{time}である。"}
-copy.backup.unassessed: {en: "No requirement covers this, so the time for the restore is not assessed.", ja: "被災時の要件はないため、復元に要する時間は評価していない。"}
+copy.backup.unassessed: {en: "No requirement covers this, so the restore time is not assessed.", ja: "被災時の要件はないため、復元に要する時間は評価していない。"}
 variants.array:
   en: Where a site has a storage system, all its hosts depend on it, so it needs redundant controllers and power supplies.
   ja: ストレージ装置を使用するサイトでは、全ホストで 1 台を共用するため、コントローラーと電源を冗長化した機種が必要である。
