@@ -58,19 +58,19 @@ def site_rows(advice, name):
 @pytest.mark.parametrize(
     ("language", "values", "task"),
     [
-        ("en", "from 50 to 120 Mbps", "Upgrade the WAN link between 仙台 and 札幌 from 50 to 120 Mbps."),
+        ("en", "from 50 to 200 Mbps", "Upgrade the WAN link between 仙台 and 札幌 from 50 to 200 Mbps."),
         (
             "ja",
-            "50 Mbps から 120 Mbps に",
-            "仙台と札幌の間の回線を 50 Mbps から 120 Mbps に増速する。",
+            "50 Mbps から 200 Mbps に",
+            "仙台と札幌の間の回線を 50 Mbps から 200 Mbps に増速する。",
         ),
     ],
 )
 def test_a_faster_line_is_ordered_built_and_named_on_page_one(language, values, task):
     after = after_first_cure(advice_on(text_of("hospital-with-slow-line")))
-    assert "  replica_mbps: 50\n  planned:\n    replica_mbps: 120\n" in write(after.design)
+    assert "  replica_mbps: 50\n  planned:\n    replica_mbps: 200\n" in write(after.design)
     ((kind, count, text),) = changes_ordered(after, language)
-    assert (kind, count) == (Kind.LINE, 120)
+    assert (kind, count) == (Kind.LINE, 200)
     assert values in text
     assert task in page_one(after, language)
     assert task in build_steps(after, language)
@@ -82,11 +82,11 @@ def test_a_faster_line_is_ordered_built_and_named_on_page_one(language, values, 
     [
         (
             "en",
-            "meets all specified requirements once the WAN link is upgraded from 50 to 120 Mbps.",
+            "meets all specified requirements once the WAN link is upgraded from 50 to 200 Mbps.",
         ),
         (
             "ja",
-            "回線を 50 Mbps から 120 Mbps に増速することで、指定されたすべての要件を満たす。",
+            "回線を 50 Mbps から 200 Mbps に増速することで、指定されたすべての要件を満たす。",
         ),
     ],
 )
