@@ -35,16 +35,17 @@ def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
         signed.site(end).answers.get("offsite.new_store") == "second-site" for end in ends
     )
     is_same = was.answers.get(_SPEED) == now.answers.get(_SPEED) and _SPEED not in now.today
-    return is_same and (was_too_slow or (was_raised_for_backup and _was_signed_before_1_8(design)))
+    return is_same and (was_too_slow or (was_raised_for_backup and was_signed_before_1_8(design)))
 
 
-def _was_signed_before_1_8(design: Design) -> bool:
+def was_signed_before_1_8(design: Design) -> bool:
+    """Tell whether an order of release 1.7 or earlier is among the signed versions."""
     return any(signature.ordered and not signature.concluded for signature in design.signed)
 
 
 def signed_quantity(design: Design, kind: Kind, site: str, of: str = "") -> int:
     """Return how much of an item without a model is signed for a site, if 1.7 or older began it."""
-    if not _was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
+    if not was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
         return 0
     count = dict(design.signed[-1].ordered).get(f"{kind}/{of}/ {signed.name}", "").partition(" ")[0]
     return int(count) if count.isdecimal() else 0
@@ -64,7 +65,7 @@ def signed_switch_ports(design: Design) -> dict[str, dict[str, int]]:
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:
     """Return a design that is judged apart from its signatures, with those its order needs."""
     signed = replace(design, signed=signatures)
-    return signed if _was_signed_before_1_8(signed) else design
+    return signed if was_signed_before_1_8(signed) else design
 
 
 def _has_fix_accepted_in_1_6(design: Design) -> bool:

@@ -7,10 +7,10 @@ column.way: {en: "Recovery", ja: "復旧方法"}
 column.outage: {en: "Downtime (RTO)", ja: "停止時間 (RTO)"}
 column.loss: {en: "Data loss (RPO)", ja: "データ損失 (RPO)"}
 note: {en: "Figures are worst-case estimates, with the target in parentheses: the recovery time objective (RTO) or recovery point objective (RPO).", ja: "値は最悪の場合の見込み。括弧内は目標復旧時間 (RTO) または目標復旧時点 (RPO)。"}
-note.strictest: {en: "A row shows the strictest target of its systems.", ja: "複数のシステムをまとめた行には、最も厳しい要件を記載。"}
+note.strictest: {en: "A row shows the strictest target of its systems.", ja: "各行には最も厳しい目標を記載。"}
 rest: {en: "The other {vms}", ja: "その他の{vms}"}
 site-lost: {en: "Loss of {site}", ja: "{site}の被災"}
-note.stateless: {en: "Stateless VMs lose the changes to settings and content since their last replication or backup.", ja: "ステートレスな仮想マシンも、最後のレプリケーションまたはバックアップ以降に変更した設定とコンテンツは損失の対象。"}
+note.stateless: {en: "Stateless VMs lose the changes to settings and content since their last replication or backup.", ja: "ステートレスでも、最後の複製後に変更した設定とコンテンツは損失の対象。"}
 note.clean-up: {en: "For data corruption, finding the damage and cleaning up after an attack are not included.", ja: "データ破損時の値は、発見までの時間と攻撃後の調査・駆除を除いたもの。"}
 note.preset: {en: "† marks an assumed target that nobody has confirmed.", ja: "† は未確認の想定値。"}
 limit: {en: "({time})", ja: "({time})"}

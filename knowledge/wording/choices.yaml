@@ -3,11 +3,11 @@
 
 # Why an option is taken, by the rule that speaks for it.
 merit.vhdx_is_recommended: {en: "It is faster than VHD and protected against corruption in a power failure.", ja: "VHD より性能が高く、停電時にも破損しにくい。"}
-merit.csv_lets_several_machines_share_a_lun: {en: "Many VMs share one volume, so there are fewer volumes to manage.", ja: "複数の仮想マシンを 1 つのボリュームに置けるため、管理するボリュームが少なくて済む。"}
+merit.csv_lets_several_machines_share_a_lun: {en: "Many VMs share a volume, so there are fewer to manage.", ja: "複数の仮想マシンで共用でき、管理するボリュームが減る。"}
 merit.csv_is_the_premise_of_a_host_cluster: {en: "All hosts use a volume at the same time, so a VM fails over without remounting it.", ja: "全ホストが同時に使用できるため、フェールオーバー時の再マウントが不要である。"}
-merit.san_volumes_are_formatted_with_ntfs: {en: "With NTFS, every host reads and writes the shared volumes directly.", ja: "NTFS であれば、各ホストが共有ボリュームを直接読み書きできる。"}
+merit.san_volumes_are_formatted_with_ntfs: {en: "With NTFS, every host reads and writes the shared volumes directly.", ja: "各ホストが共有ボリュームを直接読み書きできる。"}
 merit.s2d_volumes_are_formatted_with_refs: {en: "Microsoft recommends ReFS for S2D.", ja: "S2D では、Microsoft が ReFS を推奨している。"}
-merit.the_cluster_balances_the_machines: {en: "The cluster moves VMs off busy hosts by live migration, which unlike quick migration does not stop them.", ja: "クラスターが、負荷の高いホストから仮想マシンをライブ マイグレーションで移動する。クイック マイグレーションと異なり、仮想マシンは停止しない。"}
+merit.the_cluster_balances_the_machines: {en: "The cluster moves VMs off busy hosts by live migration, which unlike quick migration does not stop them.", ja: "高負荷のホストから仮想マシンをライブ マイグレーションで移動する。クイック マイグレーションと異なり、停止は伴わない。"}
 merit.vmm_balances_the_machines: {en: "The dynamic optimization of Virtual Machine Manager spreads the VMs over the hosts.", ja: "VMM の動的最適化が、仮想マシンをクラスター内に分散する。"}
 merit.fast_adapters_can_be_shared: {en: "The hosts are planned with adapters of 10 Gbps or more. At that speed, several kinds of traffic can share them.", ja: "ホストの NIC は 10 Gbps 以上で計画している。この速度であれば、複数の種類の通信で NIC を共用できる。"}
 merit.standalone_hosts_share_one_switch: {en: "Without a cluster there is no cluster traffic to keep apart. The host and its VMs can share the ports of one virtual switch.", ja: "クラスターを構成しないため、分離すべきクラスターの通信がない。ホストと仮想マシンは、1 つの仮想スイッチのポートを共用できる。"}
@@ -20,11 +20,11 @@ merit.vhd_set_can_be_resized_and_backed_up: {en: "A VHD Set can be resized while
 merit.host_cluster_meets_the_need: {en: "VMs at this site have to survive a host failure. In a cluster, they fail over to another host automatically.", ja: "このサイトには、ホストの障害後も稼働を続ける必要のある仮想マシンがある。クラスターであれば、別のホストへ自動でフェールオーバーする。"}
 
 # Why an option is taken where no rule speaks for it, by decision and option.
-default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating system hangs.", ja: "ゲスト OS が応答しなくなると、クラスターが仮想マシンを再起動する。"}
-default.monitoring.heartbeat-and-services: {en: "The cluster also restarts a VM when a watched service keeps failing.", ja: "監視対象のサービスが繰り返し停止した場合も、仮想マシンを再起動する。"}
+default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating system hangs.", ja: "応答しなくなった仮想マシンを再起動する。"}
+default.monitoring.heartbeat-and-services: {en: "A VM also restarts when a watched service keeps failing.", ja: "監視するサービスが停止を繰り返す場合も再起動する。"}
 default.replica_authentication.kerberos: {en: "Within one domain or a trust, it needs no certificates. The traffic is not encrypted.", ja: "同じドメインか信頼関係のあるドメインの間では、証明書が不要である。通信は暗号化されない。"}
-default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain; the alternative, Kerberos, does not encrypt.", ja: "証明書を使用すれば通信が暗号化され、共通のドメインも不要である。もう一方の方式である Kerberos は、通信を暗号化しない。"}
-default.replica_interval.5-minutes: {en: "It is the usual interval, and no requirement calls for a shorter one.", ja: "標準の間隔であり、これより短くする要件はない。"}
+default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain; the alternative, Kerberos, does not encrypt.", ja: "代替方式の Kerberos と異なり通信が暗号化され、共通のドメインも不要である。"}
+default.replica_interval.5-minutes: {en: "It is usual, and no requirement calls for less.", ja: "標準の間隔であり、これより短くする要件はない。"}
 default.placement.dynamic: {en: "Any host may run any VM, so the load can be spread as needed.", ja: "仮想マシンをどのホストでも稼働できるようにし、負荷に応じて分散する。"}
 default.disk_format.vhd: {en: "VHD is the format that these hosts can use.", ja: "このホストで使用できる形式は VHD である。"}
 wished.disk_format.vhd: {en: "VHDX is recommended from Windows Server 2012 on; older hosts can use only VHD.", ja: "Windows Server 2012 以降では VHDX が推奨される。それより前のホストで使用できる形式は VHD だけである。"}

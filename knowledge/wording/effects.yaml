@@ -16,11 +16,11 @@ remark.processors: {en: "Processors run short, so VMs may be slower.", ja: "プ�
 remark.worse-side: {en: "The cluster stops if the failure hits the side that it cannot do without.", ja: "継続に必要な側で障害が起きた場合は、クラスターが停止する。"}
 remark.disputed-pool: {en: "Recovery requires that the S2D pool stays online, which has to be tested before go-live.", ja: "S2D のプールが停止しないことを前提とする。本番稼働前の試験で確認する。"}
 remark.only-backup: {en: "Only a backup brings back deleted, corrupted or encrypted data. Clusters and replicas repeat the damage.", ja: "削除、破損、暗号化はクラスターやレプリカにも及ぶため、復旧の手段はバックアップだけである。"}
-remark.recovery-points: {en: "Recovery points of Hyper-V Replica, if kept, cover a day at most and do not count as a backup.", ja: "Hyper-V レプリカの回復ポイントは最長でも 1 日分であり、バックアップの代わりにはならない。"}
+remark.recovery-points: {en: "Recovery points of Hyper-V Replica, if kept, cover a day at most and do not count as a backup.", ja: "Hyper-V レプリカの回復ポイントは最長 1 日分で、バックアップにはならない。"}
 remark.outside-backup: {en: "A backup from the hosts may leave out data on shared or directly attached disks.", ja: "共有ディスクや直接接続のディスクのデータは、ホスト側のバックアップから漏れるおそれがある。"}
 remark.local-users: {en: "Only local users are served; other sites cannot be reached.", ja: "サイト内では利用できる。他サイトとは通信できない。"}
 presumed: {en: "These results assume that {what}.", ja: "以上は、{what}を前提とする。"}
-like-host-failure: {en: "A host failure has the same effect while another host is in maintenance.", ja: "別のホストの保守中にホストが故障した場合も、影響は通常のホスト障害と同じである。"}
+like-host-failure: {en: "A host failure has the same effect while another host is in maintenance.", ja: "別のホストの保守中も、ホスト障害の影響は同じである。"}
 next: {en: "{one}, that {other}", ja: "{one}、{other}"}
 and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}

@@ -37,7 +37,7 @@ storage.shared-sas: {en: shared SAS storage, ja: 共有 SAS ストレージ}
 storage.virtual-san: {en: "a virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", ja: "{whom}は、{method}で冗長化する。"}
-copies: {en: "Replication to {target} covers {vms} at {sources}.", ja: "{sources}の仮想マシン{vms}を、{target}へのレプリケーションの対象とする。"}
+copies: {en: "Replication to {target} covers {vms} at {sources}.", ja: "{sources}の仮想マシン{vms}を、{target}に複製する。"}
 copies.many: {en: "Replicas are kept at several sites.", ja: "レプリカは、複数のサイトに分けて置く。"}
 
 column.event: {en: Event, ja: 事象}

@@ -9,7 +9,7 @@ assumed: {en: "If an assumption {table} does not hold, the design needs a review
 details.title: {en: "Further assumptions", ja: "その他の前提条件"}
 details: {en: "The assumptions {table} describe what will be ordered and set up, or say that nothing more was asked for.", ja: "表 {table} は、調達と構築の際に満たす条件と、追加の要望がないものとした事項である。"}
 column.assumption: {en: We assume, ja: 前提条件}
-column.changes: {en: Otherwise this changes, ja: 相違がある場合に見直す項目}
+column.changes: {en: Otherwise this changes, ja: 見直す項目}
 area.methods: {en: The methods of protection, ja: 保護方式}
 area.copies: {en: Replication, ja: 複製と災害対策}
 area.sizes: {en: The sizing and the order, ja: サイジングと調達品}
@@ -27,14 +27,14 @@ unchecked: {en: "{what}: {whom}.", ja: "{what} (対象: {whom})"}
 unchecked.everywhere: {en: "{what}.", ja: "{what}"}
 unchecked.guest: {en: "Whether Hyper-V supports the {vms} whose guest OS is not Windows Server.", ja: "ゲスト OS が Windows Server 以外の仮想マシン ({vms}) の、Hyper-V 上でのサポート状況"}
 ignored: {en: "{count} specified answers, which other answers leave without effect. The appendix of answers in the Word edition names them.", ja: "ほかの回答により判定に使用しない回答 {count} 件 (Word 版の付録「要件と前提条件」に示す)"}
-times: {en: "Actual downtime. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は計画上の目安であり、受け入れ試験で測定する)}
-operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (担当者が常時対応でき、手順を訓練済みであることを前提とする)}
+times: {en: "Actual downtime. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は目安であり、受け入れ試験で測定する)}
+operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (訓練済みの担当者の常時対応が前提)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
 others: {en: "Backup products, security and access rights, and performance tuning.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
 column.whom: {en: Applies to, ja: 対象}
 risks: {en: "The risks that remain are listed {table}.", ja: "本設計に残るリスクを表 {table} に示す。"}
 everybody: {en: "All", ja: "全体"}
-access: {en: "How users reach the VMs after a disaster (routing, IP addresses and DNS). The recovery times assume that this is prepared.", ja: "被災後の接続経路、IP アドレス、DNS の切り替え (復旧時間は、これらが準備済みであることを前提とする)"}
+access: {en: "How users reach the VMs after a disaster (routing, IP addresses and DNS). The times assume it is prepared.", ja: "被災後の接続経路、IP アドレス、DNS の切り替え (復旧時間は事前の準備が前提)"}
 backup-server: {en: "That the backup server survives. If it is one of these VMs, it has to be rebuilt before any restore, which the times do not include.", ja: "バックアップ サーバーの保全 (本基盤上にある場合は復元の前に再構築が必要であり、その時間は復旧時間に含まない)"}
 sql-developer: {en: "SQL Server for development and test uses the Developer edition.", ja: "開発・検証用の SQL Server のエディションは Developer である。"}
 sql-standard: {en: "The Standard edition of SQL Server is enough.", ja: "SQL Server のエディションは Standard である。"}
@@ -42,7 +42,7 @@ self-contained: {en: "The systems that must run while the WAN link is down need 
 lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No failover is assumed.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時のフェールオーバーは見込まない。"}
 typical: {en: "The role's typical values are right for {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
 guest-cluster: {en: "VMs that share a disk in the inventory form one guest cluster.", ja: "インベントリでディスクを共有している仮想マシンは、1 つのゲスト クラスターを構成している。"}
-one-domain: {en: "Redundant domain controllers serve one domain.", ja: "相互に代替するドメイン コントローラーは、同じドメインに属する。"}
+one-domain: {en: "Redundant domain controllers serve one domain.", ja: "冗長化したドメイン コントローラーは同一ドメインに属する。"}
 witness-path: {en: "The network path to the cloud or remote witness does not run through a VM of the cluster, such as a virtual firewall.", ja: "クラウドや他拠点のクォーラム監視へは、クラスター上の仮想マシン (仮想ファイアウォールなど) を経由せずに接続できる。"}
 existing-assurance: {en: "The existing SQL Server licences have Software Assurance.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。"}
 existing-assurance.cost: {en: "The existing SQL Server licences have Software Assurance; without it, this design needs {cores} more core licences.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。付いていない場合は、{cores} コア分の追加が必要である。"}

@@ -307,7 +307,7 @@ part.line.third-place: {en: "WAN link to the witness at the third location", ja:
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
-note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用するため調達しない。"}
+note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用する。"}
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.small-server.controller: {en: "The small server keeps one domain controller outside the cluster. Microsoft recommends two; we propose one to save cost.", ja: "小型サーバーで、ドメイン コントローラー 1 台をクラスター外で稼働させる。Microsoft は 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
@@ -327,7 +327,7 @@ note.backup.left-out: {en: "The repository has no room for {names}, for which no
 note.backup.apart: {en: "Keep the repository and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保存先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
 note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {margin} %, and at least {least} MB/s. Confirm it by a timed restore.", ja: "提案する復元速度は、RTO の達成に必要な値に {margin}% を加えたもので、{least} MB/s を下限とする。復元の所要時間を実測して確認する。"}
 note.backup.lost-with-site: {en: "The repository is lost with the site, and no copy of it is kept elsewhere.", ja: "保存先はサイトの被災時に失われ、遠隔地のコピーもない。"}
-note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}のホストの外部に新設する保存先へコピーする。"}
+note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}に新設する専用の保存先へコピーする。"}
 note.backup.copy.third-place: {en: "The backups are copied to new storage at a third location or in the cloud.", ja: "バックアップは、第 3 の拠点またはクラウドに新設する保存先へコピーする。"}
 note.backup.copy.no-second-site: {en: "A second site was specified for them, but none can be reached.", ja: "保存先には別のサイトが指定されているが、接続できるサイトがない。"}
 note.backup.copy-schedule: {en: "A copy is sent every {hours} h; with its transfer, it is at most {age} h old.", ja: "コピーは {hours} 時間ごとに行う。転送時間を含めると、最大で {age} 時間前のデータになる。"}
@@ -345,7 +345,7 @@ note.backup.new-host: {en: "A replacement host is not on the order list. Agree w
 note.shared-disks: {en: "For {names}, the shared disks count once. They are taken to be all but {system} GB of a node's disks.", ja: "{names}の共有ディスクは、1 回だけ計上する。ノードのディスクのうち、{system} GB を除いた分を共有ディスクとみなす。"}
 note.direct-disks: {en: "For {names}, the storage of the guests needs {size} GB for the shared disks. The hosts' volumes do not hold them.", ja: "{names}の共有ディスク ({size} GB) は、ホストのボリュームではなく、ゲスト用のストレージに確保する。"}
 note.attached: {en: "The hosts keep their VMs on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既設のストレージ装置上にホストごとのボリュームを作成して格納する。"}
-note.application-licences: {en: "Application licences for the VMs that the design adds to {names} are not included.", ja: "{names}に追加する仮想マシンのアプリケーションのライセンスは含まない。"}
+note.application-licences: {en: "Application licences for the VMs added to {names} are not included.", ja: "{names}の追加分のアプリケーション ライセンスは含まない。"}
 note.balancer: {en: "For {names}, a load balancer directs clients to a server that is running.", ja: "{names}では、稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
 note.gpu.whole: {en: "For {names}, each VM needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}には仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
 note.gpu.shared: {en: "For {names}, every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}のため、全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}

@@ -1,7 +1,7 @@
 # The reasoning of the report. What stands in braces is filled in, as Markdown.
 section.platform: {en: "Cluster and storage", ja: "クラスターとストレージ"}
 section.networks: {en: "Networks", ja: "ネットワーク"}
-section.guest-jobs: {en: Replication and backup in the guests, ja: ゲスト OS 内のレプリケーションとバックアップ}
+section.guest-jobs: {en: Replication and backup in the guests, ja: ゲスト内の複製とバックアップ}
 section.replica: {en: Hyper-V Replica, ja: Hyper-V レプリカ}
 section.methods: {en: "How the VMs are protected", ja: "仮想マシンの保護方式"}
 section.combining: {en: A guest cluster on top of the host cluster, ja: ホスト クラスターとゲスト クラスターの併用}

@@ -104,7 +104,7 @@ machines.purpose-and-software: {en: "Purpose and software", ja: "用途 / OS、�
 answers.networks: {en: "Existing or planned networks:", ja: "既存または計画中のネットワーク:"}
 answers.set-aside: {en: Answers not used, ja: 使用しなかった回答}
 source.none: {en: No further sources., ja: 追加の出典はない。}
-source.about: {en: "Last checked on {day}. The date after a title is that of its edition.", ja: "最終確認日は{day}である。括弧内は、各資料の版の日付を示す。"}
+source.about: {en: "Last checked on {day}. Dates are those of the editions.", ja: "最終確認日は{day}である。括弧内は版の日付を示す。"}
 source.line: {en: "{number}. {title}, {edition}", ja: "{number}. {title} ({edition})"}
 source.undated: {en: undated, ja: 日付不明}
 tasks.none: {en: There is nothing to do., ja: 作業項目はない。}

@@ -59,10 +59,10 @@ platform.copies-only: {en: "The site runs no systems of its own, and a cluster w
 witness.share.site: {en: file share on a server outside the cluster, ja: クラスター外のサーバーのファイル共有}
 witness.share.third-place: {en: file share at a third location, ja: 第 3 の拠点のファイル共有}
 witness.share.hosts: {en: file share in a VM, ja: 仮想マシン上のファイル共有}
-witness.tie: {en: It casts the deciding vote if the hosts are split evenly., ja: ホストの票が同数に分かれたとき、決め手の 1 票となる。}
+witness.tie: {en: It casts the deciding vote if the hosts are split evenly., ja: 票が同数のとき、決め手の 1 票となる。}
 witness.two-places: {en: "When one location is lost or cut off, it decides which one continues.", ja: "一方の建物が被災または孤立したとき、稼働を続ける側を決める。"}
 witness.buildings: {en: "The hosts are in {first} and {second}.", ja: "ホストは{first}と{second}に分けて設置する。"}
-witness.disk: {en: A disk needs no further equipment., ja: 共有ストレージのディスクを使用すれば、機器の追加は不要である。}
+witness.disk: {en: A disk needs no further equipment., ja: ディスク監視なら機器の追加は不要である。}
 witness.cloud: {en: In Azure it needs no equipment and does not fail with the site., ja: Azure に置けば機器の追加が不要で、サイトとともに停止することもない。}
 witness.usb-share: {en: "A NAS or router avoids an extra server.", ja: "NAS やルーターを使用すれば、サーバーの追加は不要である。"}
 witness.not-with-s2d: {en: S2D does not support a disk witness., ja: S2D はディスク監視をサポートしない。}
@@ -70,7 +70,7 @@ witness.disk-is-lost: {en: "A disk witness would be lost with its location, unle
 witness.at-the-site: {en: "It is on site, because the cluster must keep running while the WAN link is down.", ja: "回線の障害中も稼働を続けるため、同じサイト内に置く。"}
 witness.no-azure: {en: A cloud witness would need Azure., ja: クラウド監視には Azure への接続が必要になる。}
 storage.proposed: {en: "Our proposal.", ja: "指定がないため提案する。"}
-storage.stated: {en: This storage is fixed., ja: ストレージの方式は確定済みである。}
+storage.stated: {en: This storage is fixed., ja: 方式は確定済みである。}
 storage.s2d: {en: It needs no storage system., ja: ストレージ装置が不要である。}
 storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不要である。}
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}
@@ -80,13 +80,13 @@ storage.smb3: {en: The hosts have no LUNs to manage., ja: ホストでの LUN �
 mirror.hosts: {en: VMs can restart in the other location only if their storage is there too., ja: もう一方の場所で仮想マシンを再起動するには、そこにもストレージが必要である。}
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}
 space: {en: "{percent} %", ja: "{percent} %"}
-space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: ホストの停止時に状態は保存しないため、メモリ ファイルの容量は見込まない。}
+space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: 状態は保存しないため、メモリ ファイルは見込まない。}
 apart: {en: on different hosts, ja: 別々のホストに配置}
 apart.spread: {en: spread over the hosts, ja: 複数のホストに分散して配置}
-apart.why: {en: "One host failure must not stop them together.", ja: "1 台のホストの障害で、すべてが同時に停止することを防ぐ。"}
+apart.why: {en: "One host failure must not stop them together.", ja: "ホスト 1 台の障害による同時停止を防ぐ。"}
 members: {en: "{votes} with a vote (witness: {witness})", ja: "票を持つメンバーは {votes} 台、クォーラム監視は{witness}"}
 members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "票を持つメンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
-members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動フェールオーバーできるのは、過半数の票が残る場合に限られる。}
+members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動フェールオーバーには過半数の票が必要である。}
 members.voteless: {en: "{members}; {count} more at the other site, without a vote", ja: "{members}。このほか、投票権のないメンバーを他サイトに {count} 台置く"}
 services-would-need: {en: "Watching services would also need domain trust, and in each guest a firewall rule and the recovery options of the service.", ja: サービスの監視には、ドメインの信頼関係のほか、ゲストごとにファイアウォールとサービスの回復オプションの設定も必要になる。}
 planned: {en: manual, ja: 担当者が実行}
@@ -101,7 +101,7 @@ network.iscsi-guest: {en: iSCSI of the guests, ja: ゲストの iSCSI}
 networks.storage: {en: Storage, ja: ストレージ}
 networks.mirror: {en: Mirror of the virtual SAN, ja: 仮想 SAN のミラー}
 networks.by-vendor: {en: "By the vendor's guide", ja: ベンダーの手順書による}
-networks.separate: {en: "Each kind of traffic has ports of its own, so none can crowd out another.", ja: 通信の種類ごとに専用のポートを設け、互いに帯域を奪い合わないようにする。}
+networks.separate: {en: "Each kind of traffic has its own ports, so none crowds out another.", ja: 通信の種類ごとに専用のポートを設け、帯域の競合を防ぐ。}
 networks.partly-separate: {en: "Networks are kept apart as planned, but these have no ports of their own and compete with other traffic: {kinds}.", ja: "ネットワークは計画どおり分離する。ただし、{kinds}には専用のポートがなく、ほかの通信と帯域を共用する。"}
 networks.converged: {en: "Management, the VMs, the cluster and live migration share one team, which saves ports; a VLAN keeps each apart.", ja: ポート数を抑えるため、管理、仮想マシン、クラスター、ライブ マイグレーションの通信は 1 つのチームを共用し、VLAN で分離する。}
 networks.storage-apart: {en: "Cluster traffic and live migration have their own ports, so they do not compete with the VMs.", ja: クラスターとライブ マイグレーションの通信には専用のポートを設け、仮想マシンの通信と競合させない。}
@@ -129,22 +129,22 @@ value.csv-owners-spread-from-2012r2: {en: with their owners spread by hand, ja: 
 value.fixed-vhd-dynamic-vhdx: {en: of fixed size, ja: 容量固定}
 value.memory-image-takes-disk-space: {en: plus room for the memory file (.BIN) of each VM, ja: 加えて各仮想マシンのメモリ ファイル (.BIN) 分}
 value.saved-state-takes-disk-space: {en: plus room for the memory files of saved VMs, ja: 加えて状態を保存する仮想マシンのメモリ ファイル分}
-why.free-space-is-watched: {en: "Monitor it: a full volume affects every VM on it.", ja: 空き領域がなくなると、そのボリュームの全仮想マシンに影響するため、残量を監視する。}
+why.free-space-is-watched: {en: "Monitor it: a full volume affects every VM on it.", ja: 枯渇するとボリューム上の全仮想マシンに影響するため、残量を監視する。}
 why.csv-metric-below-1000: {en: "Give the CSV network the lowest metric, so that the cluster prefers it.", ja: CSV の通信に優先して使用されるよう、CSV 用ネットワークのメトリックを最小に設定する。}
 why.virtual-fibre-channel-needs-npiv: {en: The adapters and the SAN must support NPIV., ja: HBA と SAN の両方が NPIV に対応している必要がある。}
 value.anti-affinity-class-names: {en: "by anti-affinity", ja: "アンチアフィニティを設定"}
 value.enforced-anti-affinity-is-set-for-the-cluster: {en: enforced for the whole cluster, ja: クラスター全体で強制}
 value.affinity-rules-from-2022: {en: and by an affinity rule, ja: アフィニティ ルールも作成}
-why.heartbeat-monitoring-is-a-setting: {en: "Enable it per VM; it needs the guest's integration service.", ja: 仮想マシンごとに有効にし、ゲストで統合サービスを稼働させる。}
-why.service-monitoring-needs-trust: {en: Guests and hosts need one domain or a trust., ja: ゲストとホストは、同じドメインか、信頼関係のあるドメインに参加させる。}
+why.heartbeat-monitoring-is-a-setting: {en: "Enable it per VM; it needs the guest's integration service.", ja: 仮想マシンごとの有効化と統合サービスが必要である。}
+why.service-monitoring-needs-trust: {en: Guests and hosts need one domain or a trust., ja: ゲストとホストには、同じドメインか信頼関係が必要である。}
 why.service-monitoring-needs-firewall: {en: The guest's firewall must allow it., ja: ゲストのファイアウォールで監視を許可する。}
 why.service-monitoring-needs-recovery-options: {en: "Each service's recovery options must include “Take No Action” and must not restart the computer.", ja: サービスの回復オプションには「何もしない」を含め、「コンピューターを再起動する」は使用しない。}
 why.replica-certificate-requirements: {en: "Each host and each broker needs a certificate for its fully qualified name.", ja: "各ホストとブローカーに、その FQDN の証明書が必要である。"}
-why.replica-broker-per-clustered-site: {en: "A cluster receives replicas only through its broker, also when failing back.", ja: クラスターが複製を受信するには、切り戻しの場合も含めてブローカーが必要である。}
+why.replica-broker-per-clustered-site: {en: "A cluster receives replicas only through its broker, also when failing back.", ja: 切り戻しを含め、クラスターでの受信に必要である。}
 value.replica-broker-needs-name-and-address: {en: "with a name, an IP address and a computer object", ja: 名前、IP アドレス、コンピューター オブジェクトを用意}
-why.replica-planned-swaps-roles: {en: "The VM is shut down and its last changes are sent, so no data is lost; the two sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、プライマリとレプリカの役割を入れ替えられる。}
+why.replica-planned-swaps-roles: {en: "The VM shuts down and sends its last changes, so no data is lost; the sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、役割を入れ替えられる。}
 why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 最後に完了した転送より後の更新は失われる。}
-why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでは、レプリカのない状態が続く。}
+why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでレプリカはない。}
 why.replica-runs-over-http.open-replica-http: {en: "Receiving hosts must accept TCP port {http_port}.", ja: "受信側のホストで、TCP {http_port} 番ポートへの通信を許可する。"}
 why.replica-runs-over-http.issue-replica-certificates: {en: "Receiving hosts must accept TCP port {https_port}.", ja: "受信側のホストで、TCP {https_port} 番ポートへの通信を許可する。"}
 then: {en: "{one}, {other}", ja: "{one}。{other}"}
@@ -160,7 +160,7 @@ why.nlb-igmp-needs-snooping: {en: The switches need IGMP snooping., ja: IGMP ス
 name.test: {en: Test failover, ja: テスト フェールオーバー}
 test: {en: manual, ja: 担当者が実行}
 value.replica-drills-are-regular: {en: once a month, ja: 頻度は月に 1 回}
-why.replica-test-failover-beside-production: {en: It shows that the replicas start; production and replication continue., ja: 本番の稼働と複製を続けたまま、レプリカが起動することを確認する。}
+why.replica-test-failover-beside-production: {en: It shows that the replicas start; production and replication continue., ja: 本番と複製を止めずに、レプリカの起動を確認する。}
 name.failback: {en: Failback, ja: フェールバック (切り戻し)}
 failback: {en: by a planned failover, ja: 計画フェールオーバーで実施}
 why.replica-planned-failover-prerequisites: {en: "The original hosts must accept replicas, and the VM is shut down for the move.", ja: 元のホストにも複製の受信設定が必要である。切り戻しの際は、仮想マシンを停止する。}
@@ -171,11 +171,11 @@ title.support: {en: Support period of the hosts, ja: ホストのサポート期
 path.rolling: {en: "The cluster can be upgraded node by node, one release at a time ({releases}).", ja: "クラスターは、ノードを 1 台ずつ、1 バージョンごとにアップグレードできる ({releases})。"}
 path.new-cluster: {en: "The cluster cannot be upgraded node by node; a later release needs a new cluster.", ja: ノードを 1 台ずつアップグレードできないため、移行には新しいクラスターが必要である。}
 path.in-place: {en: "The hosts can be upgraded in place to a later release ({releases}).", ja: "ホストは、新しいバージョン ({releases}) にインプレース アップグレードできる。"}
-elsewhere: {en: "A separate document, “Notes for the engineer”, covers building and operation.", ja: "構築と運用の作業、およびその他の留意点は、別紙「構築担当者向けの補足資料」に示す。"}
+elsewhere: {en: "A separate document, “Notes for the engineer”, covers building and operation.", ja: "構築と運用の詳細は、別紙「構築担当者向けの補足資料」に示す。"}
 resiliency_period.why: {en: "The cluster waits less for a host that has lost contact, which shortens the downtime.", ja: "通信が途絶えたホストを待つ時間を縮め、停止時間を短くする。"}
 resiliency_period.rests: {en: "The restart times in this document hold only with this setting.", ja: "本書の再起動の所要時間は、この設定を前提とする。"}
 
-title.guest-jobs: {en: Settings of replication and backup in the guests, ja: ゲスト OS 内のレプリケーションとバックアップの設定}
+title.guest-jobs: {en: Settings of replication and backup in the guests, ja: ゲスト内の複製とバックアップの設定}
 name.site_link: {en: Active Directory site link, ja: Active Directory のサイト リンク}
 name.shipping: {en: Log shipping (backup and copy jobs), ja: ログ配布 (バックアップとコピーのジョブ)}
 name.log_backups: {en: Log backups, ja: ログ バックアップ}
@@ -185,7 +185,7 @@ interval.given: {en: "every {minutes} min", ja: "{minutes} 分間隔"}
 interval.proposed: {en: "every {minutes} min (proposed)", ja: "{minutes} 分間隔 (提案)"}
 interval.assumed: {en: "at least every {minutes} min (existing setting, assumed)", ja: "{minutes} 分以内の間隔 (既設の設定値を想定)"}
 with-notification: {en: "{interval}, with change notification", ja: "{interval}、変更通知あり"}
-why.site-links-replicate-every-three-hours: {en: "Up to one interval of changes can be lost, and the default is {minutes} min.", ja: "この間隔までの変更を失う可能性がある。既定値は {minutes} 分である。"}
+why.site-links-replicate-every-three-hours: {en: "Up to one interval of changes can be lost, and the default is {minutes} min.", ja: "最大で 1 間隔分の変更を失う。既定値は {minutes} 分である。"}
 why.notified-directory-lags-up-to-a-minute: {en: "Changes reach the other sites without waiting for the interval.", ja: "レプリケーション間隔を待たずに、変更をほかのサイトに反映する。"}
 why.shipped-logs-lag-by-their-interval: {en: "A failover can lose up to two intervals.", ja: "フェールオーバー時のデータ損失は、最大でこの間隔の倍である。"}
 why.log-shipping-owns-the-log-backups: {en: "No other job may back up the log.", ja: "ログ バックアップは、このジョブだけで取得する。"}

@@ -9,8 +9,8 @@ automatic.help: {en: "Recovery is automatic; measure it in the acceptance tests.
 
 storage.risk: {en: The storage system is a single point of failure, ja: ストレージ装置が単一障害点}
 storage.help:
-  en: "Make sure that the storage system has redundant controllers and power supplies, and a repair contract. Less downtime needs a replica on other storage."
-  ja: コントローラーと電源が冗長化され、保守契約があることを確認する。停止時間を短くするには、すぐに起動できるレプリカを別のストレージに置く必要がある。
+  en: "Insist on redundant controllers and power supplies, and a repair contract. Less downtime needs a replica on other storage."
+  ja: コントローラーと電源の冗長化、保守契約を確認する。停止時間の短縮には、別のストレージにレプリカが必要である。
 switch.risk: {en: The switch is a single point of failure, ja: スイッチが単一障害点}
 switch.help:
   en: Keep a spare switch at hand, or connect every network of the hosts to two switches.

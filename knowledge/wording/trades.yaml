@@ -35,9 +35,9 @@ site-loss.keep-local: {en: "No off-site backup.", ja: "遠隔地バックアッ�
 site-loss.keep-local.note: {en: "All data of {whom} would be lost for good with the site.", ja: "サイトが被災すると{whom}の全データを失い、復元できない。"}
 site-loss.keep-local.note.unnamed: {en: "All backups would be lost with the site. A replica does not replace them, because it repeats data corruption.", ja: "サイトが被災すると、すべてのバックアップを失う。レプリカにはデータ破損も複製されるため、バックアップの代わりにはならない。"}
 site-loss.use-existing: {en: "Use an existing off-site backup.", ja: "既設の遠隔地バックアップを使用する。"}
-site-loss.use-existing.note: {en: "It has to hold a full backup of every VM.", ja: "すべての仮想マシンのフル バックアップを保管できる容量が必要である。"}
+site-loss.use-existing.note: {en: "It has to hold a full backup of every VM.", ja: "フル バックアップ分の容量が必要である。"}
 site-loss.copy-backup: {en: "Keep a copy off site.", ja: "遠隔地にコピーを保管する。"}
-site-loss.copy-backup.note: {en: "With the copy, the data of {whom} can be restored.", ja: "コピーがあれば、被災後も{whom}のデータを復元できる。"}
+site-loss.copy-backup.note: {en: "With the copy, the data of {whom} can be restored.", ja: "コピーがあれば{whom}のデータを復元できる。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}
 single-disk: {en: One disk, ja: ディスクの故障に伴う停止}
@@ -109,7 +109,7 @@ replication-in-the-clear.encrypt.note: {en: "Each host needs a certificate.", ja
 why.nothing-is-backed-up: {en: "A cluster or a replica cannot bring back deleted or encrypted data.", ja: "削除や暗号化の被害を受けたデータは、クラスターやレプリカでは復元できない。"}
 why.checkpoints-are-no-backup: {en: "A checkpoint depends on the disks of its VM, so it is no backup.", ja: "チェックポイントは元のディスクに依存するため、バックアップの代わりにはならない。"}
 why.limit-under-restart: {en: "The RTO follows from the needs of the business.", ja: "RTO は業務上の必要性から決めるべきものである。"}
-why.site-loss: {en: "A backup at the site is lost together with it.", ja: "サイト内のバックアップは、被災時に同時に失われる。"}
+why.site-loss: {en: "A backup at the site is lost together with it.", ja: "サイト内のバックアップは被災時に失われる。"}
 why.single-switch: {en: "No switch or adapter should be a single point of failure.", ja: "スイッチや NIC が単一障害点になることを避けられる。"}
 why.single-isolation: {en: "No requirement asks for sign-in while the WAN link is down.", ja: "回線断の間も認証を継続する要件はない。"}
 why.single-domain-controller: {en: "Microsoft recommends at least two for each domain, on different hosts.", ja: "Microsoft は、ドメインごとに 2 台以上を別々のホストに置くことを推奨している。"}

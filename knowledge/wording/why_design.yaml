@@ -51,7 +51,7 @@ after.location-loss: {en: "the loss of a building", ja: "一方の建物の被�
 protection: {en: 'Protection of each system', ja: システムごとの保護方式}
 host.restart-and-live-migration:
   en: The host cluster restarts the VMs of a failed host, and moves running ones for maintenance.
-  ja: ホスト クラスターは、故障したホストの仮想マシンを自動で再起動し、保守時は稼働させたまま別のホストへ移動する。
+  ja: ホスト クラスターは、仮想マシンをホストの故障時に自動で再起動し、保守時は無停止で移動する。
 host.restart-only: {en: "A move for maintenance causes brief downtime; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
 host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failure, the cluster restarts the VMs.", ja: 保守時の移動にはシャットダウンが必要である。故障時は、クラスターが自動で再起動する。}
 host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the replica.", ja: クラスターによる再起動がないため、ホストの障害にはレプリカだけで備える。}
@@ -61,7 +61,7 @@ host.one-maker: {en: Running VMs can move only between hosts with processors of 
 partners: {en: "Where a system has several servers ({whom}), failover goes to one that is running.", ja: "{whom}では、1 台が停止しても、残るサーバーにフェールオーバーする。"}
 partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
-partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is kept running for failover.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
+partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is kept running for failover.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、フェールオーバー先のサーバーも稼働させる。"}
 saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
   ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。
@@ -83,7 +83,7 @@ wait: {en: "{own}; with the wait for {whom}: {total}", ja: "{own} ({whom}の復�
 times-of-methods: {en: "For {whom}, these are the times of the methods; the downtime in this design is not known until the open questions are answered.", ja: "{whom}の時間は、各方式の計画値である。本設計での復旧時間は、未回答の項目が決まるまで確定しない。"}
 needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要である。}
 write-order: {en: "These hosts always keep it.", ja: "本設計のホストでは、常に保持される。"}
-combined: {en: "shared disks and two layers of clusters are harder to run, so we advise against it", ja: "ゲスト間の共有ディスクとクラスターの二層化で運用が複雑になるため、本書では推奨しない"}
+combined: {en: "shared disks and two layers of clusters are harder to run, so we advise against it", ja: "共有ディスクと二層のクラスターは運用が複雑なため、本書では推奨しない"}
 combined.other-view: {en: "Microsoft does recommend the combination.", ja: "ただし、Microsoft は併用を推奨している。"}
 adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
 adds.nothing.unneeded: {en: "adds no VM, but needs more set-up than the requirement calls for", ja: "仮想マシンの追加は不要だが、要件を満たすうえでは必要ない"}
@@ -119,7 +119,7 @@ two-layers.both: {en: "The availability groups and DAGs of {whom} are themselves
 two-layers.against: {en: "A community design guide of 2012 advises against that for its complexity.", ja: "2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。"}
 two-layers.supported.ag: {en: "Microsoft supports it for SQL Server.", ja: "Microsoft は、SQL Server での併用をサポートしている。"}
 two-layers.supported.dag: {en: "Microsoft supports it for Exchange, provided that the VMs are never saved and resumed.", ja: "Microsoft は、仮想マシンの状態を保存して再開しないことを条件に、Exchange での併用をサポートしている。"}
-two-layers.others-need-it: {en: "We accept it because other VMs need the host cluster.", ja: "本設計では、ほかの仮想マシンにホスト クラスターが必要であるため、併用する。"}
+two-layers.others-need-it: {en: "We accept it because other VMs need the host cluster.", ja: "ほかの仮想マシンにホスト クラスターが必要なため、併用する。"}
 two-layers.restarts-members: {en: "In return, the host cluster restarts the members that a failed host has stopped.", ja: "併用により、ホストの障害で停止したメンバーは、ホスト クラスターが再起動する。"}
 
 combining: {en: There are two views., ja: 併用には 2 つの見解がある。}
@@ -155,7 +155,7 @@ copy.peers.before-replicas: {en: "A running domain controller at another site ta
 copy.nothing: {en: "This design keeps no replica of {whom} elsewhere. A backup at the same site would be lost too, so without an off-site backup, recovery means a rebuild.", ja: "{whom}は別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.nothing.at-all: {en: "No replica of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.same-site: {en: "The replica of {whom} is at the same site and would be lost with it.", ja: "{whom}のレプリカは同じサイト内にあるため、サイトの被災への備えにはならない。"}
-copy.application: {en: "A running server at {sites} keeps an up-to-date replica for failover ({whom}).", ja: "{whom}は、{sites}でもサーバーを稼働させておき、被災時はそのサーバーに切り替える。"}
+copy.application: {en: "A running server at {sites} keeps an up-to-date replica for failover ({whom}).", ja: "{whom}は、{sites}でもサーバーを稼働させ、被災時に切り替える。"}
 copy.hyper-v-replica: {en: "Hyper-V Replica replicates {whom} to {sites}; failover is manual.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は手動でフェールオーバーする。"}
 copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs; failover is manual.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は手動でフェールオーバーする。}
 copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}
@@ -191,9 +191,9 @@ protection.lead: {en: "The protection of each system is shown {table}.", ja: "�
 copy.both-places: {en: "A server runs in each location for {whom}, and the one that remains takes over if its hosts keep running.", ja: "{whom}は、両方の建物でサーバーを稼働させ、残る側のホストが稼働を継続できれば、そのサーバーが引き継ぐ。"}
 copy.in-both-places.with: {en: "a server in each location; {what}", ja: "両方の建物へのサーバーの配置と、{what}"}
 copy.in-both-places: {en: "a server in each location", ja: "両方の建物にサーバーを配置"}
-copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元することになる。"}
-copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "失われるデータは、最大で直近の{time}である。"}
-copy.backup.unassessed: {en: "No requirement covers this, so the restore time is not assessed.", ja: "被災時の要件はないため、復元に要する時間は評価していない。"}
+copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元する。"}
+copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "データ損失は最大{time}である。"}
+copy.backup.unassessed: {en: "No requirement covers this, so the restore time is not assessed.", ja: "要件がないため、復元時間は評価していない。"}
 variants.array:
   en: Where a site has a storage system, all its hosts depend on it, so it needs redundant controllers and power supplies.
   ja: ストレージ装置を使用するサイトでは、全ホストで 1 台を共用するため、コントローラーと電源を冗長化した機種が必要である。

@@ -16,8 +16,8 @@ ENTERPRISE = ("sql_edition: standard", "sql_edition: enterprise")
 @pytest.mark.parametrize(
     ("language", "values"),
     [
-        pytest.param("en", "from 50 to 120 Mbps", marks=pytest.mark.slow),
-        ("ja", "50 Mbps から 120 Mbps に"),
+        pytest.param("en", "from 50 to 200 Mbps", marks=pytest.mark.slow),
+        ("ja", "50 Mbps から 200 Mbps に"),
     ],
 )
 def test_the_faster_line_is_ordered_and_told_on_page_one(open_page, tmp_path, language, values):
@@ -39,4 +39,4 @@ def test_the_faster_line_is_ordered_and_told_on_page_one(open_page, tmp_path, la
     assert values in rationale.partition("\n## 2")[0]
     line = design_of(page, language).link("仙台", "札幌")
     assert answers_of_today(line)["replica_mbps"] == 50
-    assert planned_values_by_question(line) == {"replica_mbps": 120}
+    assert planned_values_by_question(line) == {"replica_mbps": 200}

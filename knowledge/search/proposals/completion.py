@@ -20,6 +20,7 @@ from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
+from facts.versions.accepted_upgrades import was_signed_before_1_8
 from knowledge.advice import Advice
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE
@@ -165,7 +166,7 @@ def _all_proposed_answers(advice: Advice | None, design: Design, *, sized: bool)
             answers.update(_propose_rdma_per_cluster(site, known, plan))
         elif _should_propose_rdma(site, known):
             answers["s2d.network"] = RDMA_ANSWERS["s2d.network"]
-        if _should_propose_25_gbps_for_iscsi(site, known, plan):
+        if _should_propose_25_gbps_for_iscsi(site, known, plan) and _are_ports_open(design, site):
             answers["adapters_speed"] = "from-25"
         if advice:
             answers.update(propose_1_gbps_network_if_tiny(advice, site))
@@ -274,6 +275,12 @@ def _should_propose_25_gbps_for_iscsi(
         and any(map(_has_more_host_memory_than_small_estate, hosts))
     )
     return wanted and is_unanswered(site.answers, "adapters_speed")
+
+
+def _are_ports_open(design: Design, site: Entity) -> bool:
+    """Tell whether the ports of the hosts are neither specified nor signed at a lower speed."""
+    is_signed = was_signed_before_1_8(design) and site.answers.get(f"{STORAGE}iscsi") == "yes"
+    return is_unanswered(site.answers, "adapters") and not is_signed
 
 
 def _answers_with_cluster_sizes(

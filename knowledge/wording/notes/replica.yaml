@@ -150,10 +150,10 @@ finding.only-written-data-survives:
 finding.synchronous-commit-can-lapse:
   name: {en: Data can be lost while synchronous commit is interrupted, ja: 同期コミットの中断中にデータを失うおそれ}
   en: The RPO is zero. But if the synchronous secondary does not respond for 10 seconds (default), the primary commits alone, and a failure during this time can lose that data.
-  ja: データ損失は許容されていない。ただし、同期コミットのセカンダリが 10 秒 (既定値) 応答しないと、プライマリは単独でコミットを続ける。その間に障害が発生すると、単独でコミットしたデータが失われるおそれがある。
+  ja: データ損失は許容されていない。ただし、同期コミットのセカンダリが 10 秒 (既定値) 応答しないと、プライマリは単独でコミットを続ける。その間の障害では、このデータを失うおそれがある。
   remedy:
-    en: Raise an alert whenever the secondary is not synchronized.
-    ja: 同期が外れたときに通知されるよう監視する。
+    en: Alert when the secondary is not synchronized.
+    ja: 同期の中断を監視する。
 finding.commits-can-demand-a-secondary:
   name: {en: Commits that wait for a secondary, ja: セカンダリの応答を必須とするコミット}
   en: If `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT` is 1 or more, the primary never commits alone. But its databases stop while there are too few secondaries.

@@ -389,7 +389,7 @@ finding.iscsi-disks-not-in-host-backup:
   ja: ゲスト OS から iSCSI で接続したディスクは、ホストからのバックアップに含まれない。
   remedy:
     en: Find out which VMs hold such disks, and back them up inside the guests.
-    ja: 該当する仮想マシンを確認し、ゲスト OS 内でバックアップする。
+    ja: 該当するものは、ゲスト OS 内でバックアップする。
 finding.disks-not-in-host-backup:
   name: {en: Host-level backup does not include all disks, ja: ホスト側のバックアップに含まれないディスク}
   en: Host-level backup does not include pass-through disks, virtual Fibre Channel or in-guest iSCSI.

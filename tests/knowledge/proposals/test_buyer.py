@@ -71,9 +71,12 @@ def test_large_hosts_on_a_proposed_iscsi_array_get_25_gbps(instances, site, spee
     assert speeds(variant.advice) == speeds(advise(taken(variant.design), AS_OF)) == {speed}
 
 
-def test_a_stated_array_keeps_its_ports():
-    proposal = proposal_for(f"{APP}, instances: 60", site="shared_storage: {iscsi: yes}")
-    assert speeds(proposal.advice) == {"10g"}
+@pytest.mark.parametrize(
+    ("more", "speed"), [("", "25g"), ("existing: {storage: yes}", "10g"), ("adapters: 8", "10g")]
+)
+def test_an_existing_array_and_specified_ports_keep_their_speed(more, speed):
+    proposal = proposal_for(f"{APP}, instances: 60", site=f"shared_storage: {{iscsi: yes}}, {more}")
+    assert speeds(proposal.advice) == {speed}
 
 
 def test_standalone_hosts_are_enough_for_their_disks():
