@@ -48,7 +48,7 @@ _COLUMNS = (
 )
 _RESULT_COLUMNS = 4
 """The number of columns at the end that the tester fills in."""
-_STOPPING = ("validation", "power-cycle")
+_STOPPING = ("validation", "recovery-host", "power-cycle")
 _HARMLESS = ("test-failover", "restore", "store", "isolated-store", "logs", "guest-quorum")
 """Tests that interrupt nothing. A test that is listed nowhere needs an agreed outage."""
 
@@ -105,6 +105,7 @@ class _AcceptanceTestWorkbook:
             yield from (
                 self._test_row_for_failure(failure) for failure in failures if failure.site == site
             )
+            yield from self._recovery_host_tests(site)
             yield from self._guest_failure_and_quorum_tests(site)
             if names := self._format_names(self._workloads_using_hyper_v_replica(site)):
                 yield from (
@@ -115,15 +116,23 @@ class _AcceptanceTestWorkbook:
                 _TestRow(site, *texts, window=Window.ANY_TIME)
                 for texts in installation_tests(self.context, site)
             )
-            yield self._standard_test_row(site, "restore")
             yield from self._backup_store_and_log_tests(site)
             yield self._standard_test_row(site, "power-cycle")
             if site in self.blueprint.workloads_by_site:
                 yield self._standard_test_row(site, "runbook")
 
+    def _recovery_host_tests(self, site: str) -> Iterator[_TestRow]:
+        """Yield a host failure for a site whose clusters only hold copies, so none is assessed."""
+        is_assessed = any(failure.site == site for failure in self.assessment.platform_failures)
+        clusters = self.blueprint.clusters_at(site)
+        if not is_assessed and any(own.clustered and own.hosts != 1 for own in clusters):
+            yield self._standard_test_row(site, "recovery-host")
+
     def _backup_store_and_log_tests(self, site: str) -> Iterator[_TestRow]:
         """Yield tests that show that the backup store and log backups perform as assessed."""
         backup = self.blueprint.sites[site].backup
+        if backup.interval_s or site in self.blueprint.workloads_by_site:
+            yield self._standard_test_row(site, "restore")
         if backup.store and backup.restore_mb_s:
             rate = self.text("handover.trial.store.expected", rate=f"{backup.restore_mb_s:,}")
             yield self._standard_test_row(site, "store", expected=rate)

@@ -156,3 +156,14 @@ backup-copy: {en: "Copy job of the off-site backup", ja: "遠隔地バックア�
 backup-copy.step: {en: "Create an encrypted copy job that starts when a backup ends, with an alert on failure. Keep the catalogue and keys off site too.", ja: "バックアップの完了後に開始するコピー ジョブを作成し、暗号化と失敗時の通知を設定します。カタログとキーも遠隔地に保管します。"}
 backup-copy.test: {en: "Just before a copy ends, read the age of the latest complete one.", ja: "コピーの完了直前に、完了済みの最新のコピーの取得時刻を確認"}
 backup-copy.expected: {en: "The copy keeps up with these values.", ja: "次の設定値どおりにコピーを継続"}
+load-balancer.step.single: {en: "Install the load balancer as in the parameter sheet; a virtual one needs no cables. Give each service a virtual address, its servers and a health probe.", ja: "パラメーターシートに従ってロード バランサーを設置します (仮想アプライアンスは配線不要)。サービスごとに、仮想 IP アドレス、振り分け先、ヘルス チェックを設定します。"}
+setting.in-guests: {en: "Backed up inside the guests instead", ja: "例外としてゲスト OS 内で取得"}
+setting.namespace: {en: "Path of the namespace", ja: "名前空間のパス"}
+dfs-backup: {en: "Backup of DFS Replication members", ja: "DFS レプリケーションのメンバーのバックアップ"}
+dfs-backup.step: {en: "Back up these file servers inside the guests. Never restore them from a host-level backup or a checkpoint.", ja: "対象のファイル サーバーは、ゲスト OS 内でバックアップします。ホスト側のバックアップやチェックポイントからは復元しないでください。"}
+dfs-backup.test: {en: "Restore a test file from the backup made inside the guest.", ja: "ゲスト OS 内で取得したバックアップから、試験用のファイルを復元"}
+dfs-backup.expected: {en: "The file can be used and reaches the other members.", ja: "ファイルを利用でき、他のメンバーにも到達"}
+namespace: {en: "DFS namespace", ja: "DFS 名前空間"}
+namespace.step: {en: "Create or extend a domain-based namespace, with a namespace server on each side. Give each replicated folder a folder target on both sides, and disable the one on the standby. Let users connect only by the path of the namespace.", ja: "ドメインベースの名前空間を作成または拡張し、複製元と複製先の両方に名前空間サーバーを置きます。複製する各フォルダーに両側のフォルダー ターゲットを追加し、待機系のものは無効にします。利用者には、名前空間のパスだけで接続させます。"}
+namespace.test: {en: "List the namespace servers, and switch the folder targets of a test folder.", ja: "名前空間サーバーを確認し、試験用フォルダーのフォルダー ターゲットを切り替え"}
+namespace.expected: {en: "Each side has a namespace server, and the same path leads to the standby.", ja: "両側に名前空間サーバーがあり、同じパスで待機系に接続可能"}

@@ -98,9 +98,7 @@ host:
 host.cluster:
   en: "{clusters}: on a surviving host, `Get-ClusterNode` shows the failed host and `Get-ClusterGroup` the VMs. Wait for the automatic recovery, then start any VM that is still down in Failover Cluster Manager."
   ja: "{clusters}: 正常なホストで、`Get-ClusterNode` で障害ホストを、`Get-ClusterGroup` で仮想マシンの状態を確認します。自動復旧を待ち、停止したままの仮想マシンはフェールオーバー クラスター マネージャーで起動します。"
-host.quorum:
-  en: "If the whole cluster has stopped, bring back a host or the witness. **Can lose data:** as a last resort, with approval and the failed hosts off, run `Start-ClusterNode -ForceQuorum` on one host, then `Start-ClusterNode -PreventQuorum` on the others."
-  ja: "クラスター全体が停止した場合は、ホストまたはクォーラム監視を復旧します。**データ損失のおそれ**: 最後の手段として、承認を得て障害ホストの電源を切り、1 台で `Start-ClusterNode -ForceQuorum` を、続いて残りで `Start-ClusterNode -PreventQuorum` を実行します。"
+host.quorum: {en: "If the whole cluster has stopped, bring back a host or the witness. **Can lose data:** as a last resort, with approval and the failed hosts off, run `Stop-Service ClusSvc` on all survivors, `Start-ClusterNode -ForceQuorum` on one host, then `Start-ClusterNode -PreventQuorum` on the others.", ja: "クラスター全体が停止した場合は、ホストまたはクォーラム監視を復旧します。**データ損失のおそれ**: 最後の手段として、承認を得て障害ホストの電源を切り、正常な全ホストで `Stop-Service ClusSvc` を実行します。次に 1 台で `Start-ClusterNode -ForceQuorum` を、続いて残りで `Start-ClusterNode -PreventQuorum` を実行します。"}
 host.alone:
   en: "{alone}: VMs do not restart on another host. **Leave alone any system that has already failed over.** If the host will not start, keep it off. Of the systems that are down, fail over those that have a replica or standby (chapter 2), and restore the others to another host (chapter 4)."
   ja: "{alone}: 仮想マシンは別のホストで自動的には再起動しません。**他の仮想マシンが引き継いだシステムは操作しません**。ホストが起動しない場合は電源を切り、停止中のシステムのうちレプリカや待機系があるものを切り替えます (2 章)。その他は別のホストへ復元します (4 章)。"
@@ -149,9 +147,7 @@ failback:
 failback.none:
   en: "Not needed in this design."
   ja: "本設計では不要です。"
-failback.first:
-  en: "Agree an outage and take a backup first. Start repaired hosts disconnected from the users' network. Before reconnecting them, shut down each old VM whose replica or restored copy now runs, turn off its automatic start, and save any data that was never replicated. Fail back stage by stage, then change DNS and backups back and check replication."
-  ja: "事前に停止時間を合意し、バックアップを取得します。修理したホストは、利用者のネットワークから切り離して起動します。レプリカや復元先が稼働している旧仮想マシンは、再接続の前に停止して自動起動を無効にし、未転送のデータを退避します。起動順に切り戻した後、DNS とバックアップの設定を戻し、レプリケーションを確認します。"
+failback.first: {en: "Agree an outage and take a backup first. Start repaired hosts disconnected from the users' network. Before reconnecting them, shut down each old VM whose replica or restored copy now runs, turn off its automatic start (on a cluster, role priority No Auto Start), and save any data that was never replicated. Fail back stage by stage, then change automatic start, DNS and backups back and check replication.", ja: "事前に停止時間を合意し、バックアップを取得します。修理したホストは、利用者のネットワークから切り離して起動します。レプリカや復元先が稼働している旧仮想マシンは、再接続の前に停止して自動起動を無効にし (クラスターでは役割の優先度を「自動的に起動しない」に設定)、未転送のデータを退避します。起動順に切り戻した後、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"}
 step.replica.select:
   en: "On each host at {target}, select the VMs of the current stage and check the list. Leave out any whose original still runs."
   ja: "{target}の各ホストで、該当する起動順の仮想マシンを選択し、一覧を確認します。複製元が稼働中のものは除きます。"
@@ -164,9 +160,7 @@ step.replica.check:
 step.replica.complete:
   en: "Make the failover final. This deletes the other recovery points."
   ja: "フェールオーバーを確定します。他の回復ポイントは削除されます。"
-step.replica.receive:
-  en: "On each host of both sides, set `$vms` as in chapter 2, to the failed-over VMs only. At {source}, make the old VMs replicas; their data will be overwritten. If they are gone, set up replication anew from {target} and go to step 3."
-  ja: "両側の各ホストで、2 章と同様に、切り替え済みの仮想マシンだけを `$vms` に設定します。{source}で旧仮想マシンをレプリカに変更します (データは上書き)。旧仮想マシンが残っていない場合は、{target}からのレプリケーションを新規に設定し、手順 3 へ進みます。"
+step.replica.receive: {en: "Run every step once per stage, first setting `$vms` again on each host as in chapter 2, to the failed-over VMs only. At {source}, make the old VMs replicas; their data will be overwritten. If they are gone, set up replication anew from {target} and go to step 3.", ja: "各手順は起動順ごとに繰り返します。その都度、各ホストで 2 章と同様に、切り替え済みの仮想マシンだけを `$vms` に設定し直します。{source}で旧仮想マシンをレプリカに変更します (データは上書き)。旧仮想マシンが残っていない場合は、{target}からのレプリケーションを新規に設定し、手順 3 へ進みます。"}
 step.replica.reverse:
   en: "At {target}, replicate back, and wait until `Measure-VMReplication` shows Normal. This can take as long as an initial replication."
   ja: "{target}で逆方向のレプリケーションを開始し、`Measure-VMReplication` が Normal になるまで待ちます。初期レプリケーションと同程度の時間がかかる場合があります。"
@@ -206,18 +200,14 @@ step.volumes.start:
 step.stretched.check:
   en: "This applies if one of the two locations survives. Run `Get-ClusterGroup` on a host there. If the VMs come online, you are done."
   ja: "一方の建物が残っている場合の手順です。正常なホストで `Get-ClusterGroup` を実行し、仮想マシンがオンラインになれば完了です。"
-step.stretched.force:
-  en: "Only if the cluster has lost quorum, force it on one host. Start the other hosts with `Start-ClusterNode -PreventQuorum`."
-  ja: "クォーラムを失った場合に限り、ホスト 1 台で強制起動します。残りのホストは `Start-ClusterNode -PreventQuorum` で参加させます。"
+step.stretched.force: {en: "Only if the cluster has lost quorum, force it on one host. On the other hosts, run `Stop-Service ClusSvc`, then `Start-ClusterNode -PreventQuorum`.", ja: "クォーラムを失った場合に限り、ホスト 1 台で強制起動します。残りのホストは、`Stop-Service ClusSvc` の後に `Start-ClusterNode -PreventQuorum` で参加させます。"}
 step.stretched.storage:
   en: "If the volumes stay offline, bring the surviving copy online by the storage product's procedure, and start the VMs."
   ja: "ボリュームがオフラインのままの場合は、ストレージ製品の手順で正常な側をオンラインにし、仮想マシンを起動します。"
 step.rejoin:
   en: "If quorum was forced, stop the Cluster service on each returning node before reconnecting it, then let it join the running cluster."
   ja: "クォーラムを強制した場合は、復旧した各ノードでクラスター サービスを停止してから再接続し、稼働中のクラスターに参加させます。"
-step.stretched.back:
-  en: "Wait until the storage is synchronized, then move volumes and VMs back."
-  ja: "ストレージの同期が完了してから、ボリュームと仮想マシンを元の場所へ移動します。"
+step.stretched.back: {en: "Wait until the storage is synchronized, then move volumes and VMs back. If a host had no vote before quorum was forced, set its `NodeWeight` back to 0.", ja: "ストレージの同期が完了してから、ボリュームと仮想マシンを元の場所へ移動します。クォーラムの強制前に票がなかったホストは、`NodeWeight` を 0 に戻します。"}
 step.azure.start:
   en: "In the Azure portal, open the vault's Replicated items, and choose Failover with the latest recovery point for each VM. Do not cancel a running failover."
   ja: "Azure portal でコンテナーの「レプリケートされたアイテム」を開き、各仮想マシンを最新の時点へフェールオーバーします。実行中は取り消さないでください。"
@@ -239,9 +229,7 @@ step.vendor.back:
 step.application:
   en: "Unless the standby at {target} has taken over, make it the active server. The product's procedure: ________"
   ja: "{target}の待機系に切り替わっていなければ、稼働系に昇格します。製品の手順書: ________"
-step.dfs:
-  en: "In DFS Management, enable the folder targets at {target} and disable those at {source}. Files that were not yet replicated are missing."
-  ja: "「DFS の管理」で、{target}のフォルダー ターゲットを有効に、{source}のものを無効にします。未転送のファイルは参照できません。"
+step.dfs: {en: "Changing the namespace needs the PDC emulator: if that is lost, seize the role or send users directly to the shares at {target}. In DFS Management, enable the folder targets at {target} and disable those at {source}. Files that were not yet replicated are missing.", ja: "名前空間の変更には PDC エミュレーターが必要です。停止している場合は、役割を強制移行するか、利用者を{target}の共有に直接接続させます。「DFS の管理」で、{target}のフォルダー ターゲットを有効に、{source}のものを無効にします。未転送のファイルは参照できません。"}
 step.dfs.back:
   en: "Back up both servers before reconnecting them: of a file changed on both, only the later version stays. Switch the folder targets back once no backlog is left."
   ja: "両側で変更されたファイルは新しい方だけが残るため、再接続の前に両方をバックアップします。バックログがなくなってから、フォルダー ターゲットを戻します。"
@@ -254,18 +242,14 @@ step.backup.restore:
 step.backup.back:
   en: "If the replacement hosts are temporary, shut down the VMs, back them up, and restore them on the final hosts."
   ja: "代替ホストが仮設の場合は、仮想マシンを停止してバックアップし、本来のホストへ復元します。"
-step.ag.quorum:
-  en: "Only if the guest cluster has lost quorum, force it inside one SQL Server VM at {target}, not on a host."
-  ja: "ゲスト クラスターがクォーラムを失った場合に限り、{target}の SQL Server の仮想マシン 1 台で強制起動します。ホストでは実行しないでください。"
+step.ag.quorum: {en: "Only if the guest cluster has lost quorum, force it inside one SQL Server VM at {target}, not on a host, and give that node a vote.", ja: "ゲスト クラスターがクォーラムを失った場合に限り、{target}の SQL Server の仮想マシン 1 台で強制起動し、そのノードに票を与えます。ホストでは実行しないでください。"}
 step.ag.force:
   en: "Unless that server is already the primary, run this there for each group. Transactions that had not arrived are lost. Watch disk space: logs grow until the failback."
   ja: "そのサーバーがプライマリになっていなければ、グループごとに次を実行します。未転送のトランザクションは失われます。切り戻しまでログが増え続けるため、空き容量に注意してください。"
 step.ag.resume:
   en: "Resume each database on each secondary. This rolls back what never reached {target}; to keep it, take a database snapshot first."
   ja: "各セカンダリで、各データベースの同期を再開します。{target}に届いていない更新は取り消されるため、必要なら先にデータベース スナップショットを作成します。"
-step.ag.back:
-  en: "Set both replicas to synchronous commit and wait for SYNCHRONIZED. Run this at {source}, then restore the commit modes and votes of the design."
-  ja: "両方のレプリカを同期コミットにし、SYNCHRONIZED になるまで待ちます。{source}で次を実行し、コミット モードと票を設計どおりに戻します。"
+step.ag.back: {en: "Set both replicas to synchronous commit and wait for SYNCHRONIZED. Run this at {source}, then restore the commit modes of the design. If the node at {target} had no vote before quorum was forced, set its `NodeWeight` back to 0.", ja: "両方のレプリカを同期コミットにし、SYNCHRONIZED になるまで待ちます。{source}で次を実行し、コミット モードを設計どおりに戻します。{target}のノードにクォーラムの強制前は票がなかった場合は、`NodeWeight` を 0 に戻します。"}
 step.dag.stop:
   en: "Use these steps only if the DAG has lost quorum; they need DAC mode. In the Exchange Management Shell at {target}, mark the failed members as stopped."
   ja: "DAG がクォーラムを失った場合に限り実施します (DAC モードが前提)。{target}の Exchange 管理シェルで、障害側のメンバーを停止済みに設定します。"
@@ -356,9 +340,7 @@ start.hosts:
 start.virtual-san:
   en: "Wait until the virtual SAN is synchronized."
   ja: "仮想 SAN の同期が完了するまで待ちます。"
-start.cluster:
-  en: "Run `Start-Cluster` if the cluster is not running. `Get-ClusterNode` must show every host as Up."
-  ja: "クラスターが起動していなければ `Start-Cluster` を実行し、`Get-ClusterNode` で全ホストが Up であることを確認します。"
+start.cluster: {en: "Run `Start-Cluster -Name $env:COMPUTERNAME` on one host if the cluster is not running. `Get-ClusterNode` must show every host as Up.", ja: "クラスターが起動していなければ、ホスト 1 台で `Start-Cluster -Name $env:COMPUTERNAME` を実行し、`Get-ClusterNode` で全ホストが Up であることを確認します。"}
 start.s2d:
   en: "With Storage Spaces Direct, wait until `Get-VirtualDisk` shows Healthy."
   ja: "記憶域スペース ダイレクトでは、`Get-VirtualDisk` が Healthy になるまで待ちます。"
@@ -398,3 +380,6 @@ device.backup-store:
 device.hosts:
   en: "hosts"
   ja: "ホスト"
+device.backup: {en: "off-site backup repository", ja: "遠隔地バックアップの保存先"}
+backup.kept-longer: {en: "{time} for {names}", ja: "{names}は {time}"}
+restore.dfs: {en: "{dfs}: restore only from the backup made inside the guests. A host-level backup or checkpoint breaks DFS Replication.", ja: "{dfs}: 必ず、ゲスト内で取得したバックアップから復元します。ホスト側のバックアップやチェックポイントから戻すと、DFS レプリケーションが停止します。"}

@@ -126,3 +126,4 @@ typical.some: {en: "typical: {what}", ja: "{what}は目安"}
 size.processors: {en: vCPUs, ja: vCPU 数}
 size.memory: {en: memory, ja: メモリ}
 size.disk_gb: {en: disk size, ja: ディスク容量}
+with-shared: {en: "{size} + {shared} shared", ja: "{size} + 共有 {shared}"}

@@ -147,7 +147,7 @@ def _entry_for_alike_vms(
     )
     software = _software_cell(context, workload, vm, guest_system, purpose)
     places = _clusters_of_vm_and_replicas(context, vm, copies)
-    size = _format_vm_size(vm.size.processors, vm.size.memory, vm.size.disk)
+    size = _size_with_shared_disks(context, alike)
     if size and blueprint.terms.has_only_default_sizes(workload.name):
         size = context.with_subject_in_parentheses(size, context.text("scope.typical"))
     elif size and (typical := blueprint.terms.typical_sizes.get(workload.name)):
@@ -169,6 +169,15 @@ def _entry_for_alike_vms(
             name.casefold(),
         ),
     )
+
+
+def _size_with_shared_disks(context: Context, alike: Sequence[Machine]) -> str:
+    """Return the size of each VM, and apart from it the disks that their guest cluster shares."""
+    size = alike[0].size
+    if shared := sum(vm.size.shared for vm in alike if vm.role is Role.MEMBER):
+        own = _format_vm_size(size.processors, size.memory, size.own_disk_gb)
+        return context.text("scope.with-shared", size=own, shared=f"{shared:,.0f}")
+    return _format_vm_size(size.processors, size.memory, size.disk)
 
 
 def _marked_name(

@@ -23,7 +23,9 @@ def group_equal_steps(
     for _, in_slot in groupby(entries, lambda entry: (entry.slot, entry.step)):
         joined: list[tuple[Hashable, list[Entry]]] = []
         for cluster, own in group_by_key((entry.cluster, entry) for entry in in_slot).items():
-            _join_in_order(joined, [(_content(entry, values[cluster]), entry) for entry in own])
+            _join_in_order(
+                joined, [((one.exists, _content(one, values[cluster])), one) for one in own]
+            )
         steps += (alike for _, alike in joined)
     return steps
 

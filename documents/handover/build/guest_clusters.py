@@ -11,6 +11,7 @@ from typing import NamedTuple
 from documents.handover.build.parameters import Key
 from documents.handover.build.scope import ClusterScope, Values
 from documents.writing.markdown import visible_single_line
+from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
 from knowledge.estate.blueprint.cable_plan import group_ports_by_path
 from knowledge.estate.blueprint.model import GuestGroup, Machine, Role, Workload
 from knowledge.estate.planning.shared_disks import shared_disk_gb_by_use
@@ -42,6 +43,7 @@ class GuestCluster:
             for use, size in shared_disk_gb_by_use(scope.blueprint, workload).items()
         }
         self.storage = scope.built_option("guest_storage", self.name) if self.disks else ""
+        self.alternate_site = dag_site_needing_alternate_witness(scope.blueprint, workload)
         nodes = workload.members_and_standbys_in_group
         self.sites = [*dict.fromkeys(scope.blueprint.clusters[vm.cluster].site for vm in nodes)]
 
@@ -63,6 +65,9 @@ class GuestCluster:
                 yield GuestInput(label, ("guest-address", self.name, use, site), use != "dag")
         if (witness := self.group.witness) and witness.kind != "disk":
             yield GuestInput(self._label(witness.kind), ("guest-witness", self.name))
+        if self.alternate_site:
+            label = self._label("alternate", site=visible_single_line(self.alternate_site))
+            yield GuestInput(label, ("guest-witness", self.name, "alternate"))
         if self.storage == "iscsi":
             yield GuestInput(self._label("target"), ("guest-target", self.name))
         for path in self._iscsi_paths():
@@ -82,6 +87,7 @@ class GuestCluster:
             "Witness": group.witness
             and {"Kind": group.witness.kind, "Location": group.witness.location.value},
             "WitnessPlace": self._entered("witness"),
+            **self._alternate_witness_values(),
             "AccessPoints": [
                 {
                     "Use": use,
@@ -99,6 +105,19 @@ class GuestCluster:
             ],
             "Iscsi": [self._iscsi_values(vm, path) for vm, path in self._iscsi_adapters()],
         }
+
+    def _alternate_witness_values(self) -> Values:
+        if not self.alternate_site:
+            return {}
+        return {"AlternateWitness": self._entered("witness", "alternate")}
+
+    def role_step(self) -> str:
+        """Return the step that installs its clustered role; empty if a task or vendor covers it."""
+        if "cluster" not in self._access_points():
+            return ""
+        if self.group.kind == "fci":
+            return "guest-instance"
+        return "guest-file-server" if self.workload.product == "file-server" else ""
 
     def _iscsi_values(self, vm: Machine, path: str) -> Values:
         return {

@@ -127,13 +127,7 @@ class _Plan:
         for number, alike in enumerate(self.steps, 1):
             entry = alike[0]
             blocks.append(heading(3, f"{number}. {self._places(alike)}: {self._step_title(entry)}"))
-            if entry.step:
-                blocks += self._scripted_step_blocks(entry, entry.step)
-                for own in alike:
-                    blocks += self._command_blocks(self.values[own.cluster], entry.step)
-            else:
-                text = self._manual_task_text(alike) if entry.tasks else entry.text
-                blocks.append(self.text("handover.build.by-hand", text=text))
+            blocks += self._step_blocks(alike)
         blocks += [
             heading(2, self.text("handover.build.after")),
             self.text("handover.build.after.1"),
@@ -142,6 +136,18 @@ class _Plan:
             blocks.append(heading(2, self.text("report.chapter.sources")))
             blocks += list_newly_cited_sources(self.context)
         return join_blocks(blocks)
+
+    def _step_blocks(self, alike: Sequence[Entry]) -> Iterator[str]:
+        entry = alike[0]
+        if entry.exists:
+            yield self.text("handover.build.exists.text")
+        if entry.step:
+            yield from self._scripted_step_blocks(entry, entry.step)
+            for own in alike:
+                yield from self._command_blocks(own, entry.step)
+        else:
+            text = self._manual_task_text(alike) if entry.tasks else entry.text
+            yield self.text("handover.build.by-hand", text=text)
 
     def _manual_steps_the_check_cannot_verify(self, cluster: ClusterValues) -> Iterator[Values]:
         """Yield the number and title of each manual step that the check script cannot verify.
@@ -181,8 +187,10 @@ class _Plan:
 
     def _step_title(self, entry: Entry) -> str:
         if entry.step:
-            return self.text(f"handover.step.{entry.step.id}")
-        return entry.title or prose(noted_name(entry.tasks[0], self.language))
+            title = self.text(f"handover.step.{entry.step.id}")
+        else:
+            title = entry.title or prose(noted_name(entry.tasks[0], self.language))
+        return self.text("handover.build.exists", title=title) if entry.exists else title
 
     def _where_step_runs_text(self, entry: Entry) -> str:
         where = (
@@ -243,8 +251,11 @@ class _Plan:
             yield bullets(map(self.context.escaped_phrase, rests))
         yield f"{self.text('handover.column.runs-on')}: {self._where_step_runs_text(entry)}"
 
-    def _command_blocks(self, values: Values, step: Step) -> Iterator[str]:
+    def _command_blocks(self, entry: Entry, step: Step) -> Iterator[str]:
+        values = self.values[entry.cluster]
         command = f".\\{step.script}.ps1 -Site {powershell_string_literal(values['Name'])}"
+        if entry.exists:
+            command += " -WhatIf"
         if step.id == "features":
             for host in values["Hosts"]:
                 name = powershell_string_literal(visible_single_line(host["Name"]))

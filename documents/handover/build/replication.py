@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from documents.handover.build.parameters import FILL_IN
 from documents.handover.build.scope import ClusterScope, Values
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Role
+from knowledge.estate.assessment.ordering.host_placement import host_number_by_machine
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Copy, Machine, Role
 from knowledge.guidance import guidance
 
 _LISTENERS = {
@@ -46,7 +46,7 @@ class Replication:
         self.broker = _has_replica_broker(scope) and (
             bool(self.copies) or scope.label == scope.site
         )
-        self._placements: dict[str, dict[tuple[str, int], int]] = {}
+        self._placements: dict[str, dict[Machine, int]] = {}
         others = (
             copy.target if copy.source == self.name else copy.source for _, copy in self.copies
         )
@@ -137,7 +137,7 @@ class Replication:
                 continue
             method, port = self._authentication_method_and_port(workload.name)
             servers = self._servers[copy.target]
-            paired = len(servers) > 1 and not scope.clustered
+            paired = len(servers) > 1 and self._pairs_hosts(copy)
             # Standalone hosts pair up by number; within a site each copies to the next.
             partners = [
                 {
@@ -153,7 +153,7 @@ class Replication:
                 yield {
                     "Machine": scope.vm_name_or_placeholder(vm),
                     "Server": servers[
-                        self._target_server_index_by_replica(copy.target)[vm.workload, vm.number]
+                        self._host_numbers(copy.target)[vm] - 1 if servers[1:] else 0
                     ],
                     "Port": port,
                     "Authentication": method,
@@ -165,25 +165,32 @@ class Replication:
                     "Partners": partners,
                 }
 
-    def _target_server_index_by_replica(self, target: str) -> dict[tuple[str, int], int]:
-        """Return the index of the receiving server for each replica, by workload and VM number.
+    def fixed_hosts(self) -> dict[Machine, int]:
+        """Return the host of each VM, if several standalone hosts hold another cluster's copies.
 
-        The VMs of a cluster move between hosts, so the server is fixed for each VM. The largest VM
-        is placed first. It goes to the emptiest host that holds no VM from which it must be kept
-        apart.
+        The result is empty if any replica follows the host of its original.
         """
-        if target not in self._placements:
-            memory = [0.0] * len(self._servers[target])
-            groups: list[Counter[str]] = [Counter() for _ in memory]
-            placement = self._placements[target] = {}
-            machines = self.scope.blueprint.machines_on(target)
-            for vm in sorted(machines, key=lambda vm: -(vm.size.memory or 0)):
-                index = min(range(len(memory)), key=lambda at: (groups[at][vm.apart], memory[at]))
-                memory[index] += vm.size.memory or 1
-                groups[index][vm.apart] += bool(vm.apart)
-                if vm.is_replica:
-                    placement[vm.workload, vm.number] = index
-        return self._placements[target]
+        scope = self.scope
+        if scope.clustered or len(scope.host_numbers) == 1:
+            return {}
+        if any(copy.target == self.name and self._pairs_hosts(copy) for _, copy in self.copies):
+            return {}
+        copies = (own.copy for own in scope.workload_slices_of_all_clusters if own.copy)
+        receives = any(copy.source != copy.target == self.name for copy in copies)
+        return self._host_numbers(self.name) if receives else {}
+
+    def _pairs_hosts(self, copy: Copy) -> bool:
+        """Return whether each host has one partner. New hosts are sized for an even spread."""
+        source, target = (self.scope.blueprint.clusters[end] for end in (copy.source, copy.target))
+        return not source.clustered and (target.existing or not copy.is_on_another_cluster)
+
+    def _host_numbers(self, cluster: str) -> dict[Machine, int]:
+        if cluster not in self._placements:
+            blueprint = self.scope.blueprint
+            self._placements[cluster] = host_number_by_machine(
+                blueprint, blueprint.clusters[cluster]
+            )
+        return self._placements[cluster]
 
 
 def _has_replica_broker(scope: ClusterScope) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from documents.handover.build.cluster_tasks import tasks_done_at_cluster, workloads_exempt_from
 from documents.handover.build.manual_steps import manual_step_texts
@@ -14,8 +14,11 @@ from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
 from documents.handover.build.values import ClusterValues
 from documents.handover.installation.texts import installation_steps
+from documents.writing.grouping import group_by_key
 from documents.writing.markdown import bullets, escape
 from knowledge.advice import Noted
+from knowledge.estate.assessment.ordering.installation import new_parts_at
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.reasoning.explain.working_order import tasks_by_phase_in_working_order
 from knowledge.text.estate.planned_changes import (
@@ -110,8 +113,13 @@ _REST_SLOTS = {
     "set-recovery-points": "copies",
 }
 """Scripted tasks whose manual part is due at another time than the script."""
-_COMPARED = ("machines", "stop-action")
+_COMPARED = ("machines", "added-machines", "stop-action")
 """Manual steps whose result the check script verifies."""
+_SLOTS_OF_PART = {
+    PartKind.WITNESS: ("witness",),
+    PartKind.ARRAY: ("multipath", "storage", "volumes"),
+}
+"""The slots that a new part brings back for an existing cluster."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,7 +127,7 @@ class Entry:
     """One step of the plan: a script with its tasks, a manual task, or a manual step with a text.
 
     If a manual task has a ``text``, that text is the part of the task that a script leaves to do by
-    hand. A task leaves the VMs of the ``exempt`` workloads alone.
+    hand. A task leaves the VMs of the ``exempt`` workloads alone. What ``exists`` is only checked.
     """
 
     cluster: ClusterValues
@@ -130,6 +138,7 @@ class Entry:
     text: str = ""
     compared: bool = False
     exempt: tuple[str, ...] = ()
+    exists: bool = False
 
 
 def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list[Entry]:
@@ -160,7 +169,7 @@ def _scripted_and_manual_steps_for_tasks(
             step = _SCRIPTED.get(task.id)
             if step and step in scripted and (step.id != "machines" or task.name in roles):
                 if task.id in _REST_SLOTS:
-                    rest = cluster.context.text(f"handover.rest.{task.id}")
+                    rest = _manual_part_text(cluster, task)
                     manual[_REST_SLOTS[task.id], task.id, rest].append(task)
                 else:
                     scripted[step].append(task)
@@ -171,9 +180,28 @@ def _scripted_and_manual_steps_for_tasks(
                 manual[slot, task.id, ""].append(task)
     for (slot, task_id, rest), alike in manual.items():
         exempt = workloads_exempt_from(cluster, task_id)
-        yield Entry(cluster, slot, tasks=tuple(alike), text=rest, exempt=exempt)
+        exists = task_id in _SCRIPTED and _is_built(cluster, _SCRIPTED[task_id].id)
+        yield Entry(cluster, slot, tasks=tuple(alike), text=rest, exempt=exempt, exists=exists)
     for step, covered in scripted.items():
-        yield Entry(cluster, step.id, step, tuple(covered))
+        yield Entry(cluster, step.id, step, tuple(covered), exists=_is_built(cluster, step.id))
+
+
+def _is_built(cluster: ClusterValues, slot: str) -> bool:
+    """Return whether a slot builds hosts, networks or storage that the cluster has already."""
+    if not cluster.cluster.existing or _POSITIONS[slot][0] != _POSITIONS["features"][0]:
+        return False
+    return not any(
+        cluster.cluster.name in part.clusters and slot in _SLOTS_OF_PART.get(part.kind, ())
+        for part in new_parts_at(cluster.blueprint, cluster.site)
+    )
+
+
+def _manual_part_text(cluster: ClusterValues, task: Noted) -> str:
+    if task.id == "set-recovery-points":
+        copy = cluster.blueprint.workloads[task.name].copy
+        if not (copy and copy.history_hours):
+            return cluster.context.text("handover.latest-point-only")
+    return cluster.context.text(f"handover.rest.{task.id}")
 
 
 def _sequence_slot_for_task(task: str, phase: str) -> str:
@@ -183,25 +211,32 @@ def _sequence_slot_for_task(task: str, phase: str) -> str:
 
 def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
     yield from _planned_change_steps_if_first_cluster(cluster)
-    yield from _guest_cluster_steps(cluster)
+    machines = "added-machines" if cluster.cluster.existing else "machines"
     storage = "two-storages" if cluster.has_replicated_storage else "volumes"
     for name, slot, needed in (
         ("windows", "features", True),
         ("switches", "networks", True),
+        ("switch-link", "networks", _has_two_switches(cluster)),
         ("dsm", "storage", cluster.storage == "fc-san" and not values["Multipath"]),
         ("drives", "validation", values["SinglePool"]),
         (storage, "volumes", not values["Volumes"]),
-        ("machines", "machines", bool(cluster.running_machines)),
+        (machines, "machines", bool(cluster.running_machines)),
         ("stop-action", "machines", bool(cluster.running_machines) and not values["SavesMemory"]),
     ):
         if needed:
-            yield _manual_step_entry(cluster, name, slot)
+            yield replace(_manual_step_entry(cluster, name, slot), exists=_is_built(cluster, slot))
     yield from _controller_and_installation_steps(cluster)
+    yield from _guest_cluster_steps(cluster)
+    yield from _guest_role_and_witness_steps(cluster)
     if excess := disk_gb_beyond_planned_space(cluster.blueprint.machines_on(cluster.cluster.name)):
         yield _manual_step_entry(cluster, "expanding-disks", "machines", excess=f"{excess:,}")
     yield from _steps_for_data_exceeding_one_volume(cluster, values)
     for text in manual_step_texts(cluster):
         yield Entry(cluster, "copies", title=cluster.context.text("handover.manual"), text=text)
+
+
+def _has_two_switches(cluster: ClusterValues) -> bool:
+    return len({port.switch for port in cluster.cluster.host.ports if port.switch}) > 1
 
 
 def _controller_and_installation_steps(cluster: ClusterValues) -> Iterator[Entry]:
@@ -257,6 +292,20 @@ def _guest_cluster_steps(cluster: ClusterValues) -> Iterator[Entry]:
         if concerned:
             names = context.escape_and_join_names([guests.name for guests in concerned])
             yield _manual_step_entry(cluster, step, step, names=names)
+
+
+def _guest_role_and_witness_steps(cluster: ClusterValues) -> Iterator[Entry]:
+    steps = group_by_key(
+        (
+            ("alternate-witness" if own.alternate_site else own.role_step(), own.alternate_site),
+            own.name,
+        )
+        for own in cluster.guest_clusters
+    )
+    for (step, site), workloads in steps.items():
+        if step:
+            names = cluster.context.escape_and_join_names(workloads)
+            yield _manual_step_entry(cluster, step, "guest-cluster", names=names, site=escape(site))
 
 
 def _manual_step_entry(cluster: ClusterValues, name: str, slot: str, **values: str) -> Entry:

@@ -66,6 +66,8 @@ def _part_work(context: Context, part: Part) -> Work:
     if part.kind in (PartKind.USB_SERVER, PartKind.LOAD_BALANCER) and not part.place.site:
         key = "spare"
     variant = part.of if part.kind is PartKind.SMALL_SERVER else ""
+    if key == PartKind.LOAD_BALANCER and part.count == 1:
+        variant = "single"
     due = INSTALLATIONS[part.kind].due
     return Work(
         key,
@@ -93,7 +95,7 @@ def _site_backup_work(context: Context, site: str) -> Iterator[Work]:
     if backup.store is Ownership.NEW or backup.interval_s:
         method = text(f"installation.{IN_GUESTS if backup.method == IN_GUESTS else 'from-host'}")
         settings = _interval(context, backup.interval_s) + _retention(context, backup.kept_s)
-        settings += (("method", method),)
+        settings += (("method", method), *_exception_for_dfs_members(context, site))
         if backup.is_isolated:
             settings += (("protection", text("installation.immutable")),)
         if backup.left_out and backup.store is Ownership.NEW:
@@ -101,6 +103,18 @@ def _site_backup_work(context: Context, site: str) -> Iterator[Work]:
             settings += (("left-out", names),)
         yield _job(context, "vm-backup", settings, is_running=_is_backup_running(context, site))
     yield from _backup_copy_work(context, site)
+
+
+def _needs_own_dfs_backup(context: Context, workload: Workload) -> bool:
+    return (
+        workload.is_dfs_member and context.blueprint.sites[workload.site].backup.method != IN_GUESTS
+    )
+
+
+def _exception_for_dfs_members(context: Context, site: str) -> Settings:
+    here = (workload for workload in context.workloads if workload.site == site)
+    names = [workload.name for workload in here if _needs_own_dfs_backup(context, workload)]
+    return (("in-guests", context.join_distinct_with_commas(names)),) if names else ()
 
 
 def _is_backup_running(context: Context, site: str) -> bool:
@@ -144,12 +158,18 @@ def _guest_job_work(context: Context, workload: Workload) -> Iterator[Work]:
         yield _job(context, "kept-longer", _retention(context, backup.kept_longer_s[name]))
     if name in backup.shared_in_guests:
         yield _job(context, "shared-backup", _interval(context, backup.interval_s))
+    if _needs_own_dfs_backup(context, workload):
+        kept = _retention(context, backup.retention_seconds_for(name))
+        yield _job(context, "dfs-backup", _interval(context, backup.interval_s) + kept)
 
 
 def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
     if (copy := workload.copy) and copy.certain:
         if not (copy.is_stretched_cluster and _is_on_campus_cluster(context, workload)):
             yield _second_copy_work(context, workload, copy)
+        if workload.is_dfs_member and copy.kind_entry.keeps is Keeps.STANDBY:
+            target = context.blueprint.clusters[copy.target].site
+            yield _job(context, "namespace", (("namespace", ""), ("target", target)))
         if _is_reached_by_dns_switch(workload, copy):
             yield _job(context, "dns", (("dns-name", ""), ("standby-address", ""), ("ttl", "")))
     if (third := workload.extension) and third.site:

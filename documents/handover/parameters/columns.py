@@ -76,6 +76,15 @@ COLUMNS: dict[str, tuple[tuple[str, float], ...]] = {
         ("machine-role", 20),
         *_AS_BUILT,
     ),
+    "placement": (
+        ("site", 16),
+        ("host", 10),
+        ("machine", 24),
+        ("machine-role", 16),
+        ("memory", 12),
+        ("disk", 12),
+        ("host-storage", 30),
+    ),
     "open-points": (
         ("whom", 18),
         ("question", 50),

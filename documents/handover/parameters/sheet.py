@@ -11,6 +11,7 @@ from documents.handover.build.guest_clusters import GuestCluster
 from documents.handover.build.values import ClusterValues, values_of_all_clusters
 from documents.handover.installation.sheets import add_installation_sheets
 from documents.handover.parameters.columns import BUILT, COLUMNS
+from documents.handover.parameters.placement import placement_rows
 from documents.handover.workbooks.spreadsheet import (
     HEAD,
     INPUT,
@@ -66,6 +67,8 @@ class _ParameterWorkbook:
         self._add_table_sheet("addresses", self._address_rows())
         self._add_table_sheet("volumes", self._volume_rows())
         self._add_table_sheet("machines", self._running_vm_rows())
+        if placed := [row for values in self.clusters for row in placement_rows(values)]:
+            self._add_table_sheet("placement", placed)
         add_installation_sheets(self.book, self.context)
         self._add_table_sheet("open-points", self._open_question_rows())
         return self.book.close_and_get_bytes()
@@ -404,6 +407,7 @@ class _ParameterWorkbook:
             guest = copy = interval = _NOTHING
         elif vm.role is Role.STANDBY:
             host = host if cluster.clustered else _NOTHING
+            guest = _NOTHING if _is_outside_guest_cluster(workload, vm) else guest
         elif workload.copy and workload.copy.certain:
             target = cell_for_user_text(self.blueprint.clusters[workload.copy.target].site)
         role = self.text(f"handover.machine.{vm.role}")
@@ -433,3 +437,8 @@ class _ParameterWorkbook:
             )
             title = Cell(question.title[self.language])
             yield [cell_for_user_text(point.name), title, Cell(decisions), *([Cell("", INPUT)] * 3)]
+
+
+def _is_outside_guest_cluster(workload: Workload, vm: Machine) -> bool:
+    has_votes = bool(workload.group and workload.group.votes)
+    return has_votes and vm not in workload.members_and_standbys_in_group

@@ -32,6 +32,7 @@ _DEVICES = (
     PartKind.LOAD_BALANCER,
     PartKind.USB_SERVER,
     PartKind.BACKUP_STORE,
+    PartKind.BACKUP,
 )
 """The devices that start after the switches and before the hosts, in that order."""
 
@@ -185,8 +186,10 @@ class _Runbook:
         yield bullets(f"{escape(site)}: {self._backup_facts(site)}" for site in self.homes)
         if self.briefing.has_restore_with_known_duration:
             yield self._outcome_table(Incident.CORRUPTION, self.stages)
+        dfs = [workload.name for workload in self.context.workloads if workload.is_dfs_member]
         needed = {
             "isolate": True,
+            "dfs": dfs,
             "vms": True,
             "directory": any(workload.product == CONTROLLER for workload in self.context.workloads),
             "shared": shared,
@@ -194,7 +197,7 @@ class _Runbook:
             "replace": True,
         }
         names = self.context.escape_and_join_names
-        yield self._steps("restore", needed, logs=names(logs), shared=names(shared))
+        yield self._steps("restore", needed, logs=names(logs), shared=names(shared), dfs=names(dfs))
 
     def _backup_facts(self, site: str) -> str:
         backup = self.blueprint.sites[site].backup
@@ -203,9 +206,14 @@ class _Runbook:
             for key, seconds in (("interval", backup.interval_s), ("kept", backup.kept_s))
             if seconds
         ] or [self.words("backup.unspecified")]
+        longer = group_by_key((kept, name) for name, kept in sorted(backup.kept_longer_s.items()))
+        for seconds, workloads in longer.items():
+            time = duration_text(seconds, self.language)
+            names = self.context.escape_and_join_names(workloads)
+            facts.append(self.words("backup.kept-longer", time=time, names=names))
         if copy := backup.offsite:
             facts.append(self.words("backup.copy", site=escape(copy.place.site) or "________"))
-        return self.context.join_distinct_with_commas(facts)
+        return self.context.join_with_strong_separator(facts)
 
     def _power_cut(self) -> Iterator[str]:
         clusters = self.blueprint.clusters.values()

@@ -15,7 +15,7 @@ class Step:
     """The text ``runbook.step.<key>``, with the commands that follow it.
 
     Placeholders in ``commands`` take PowerShell literals. A step that ``selects_vms`` is followed
-    by one command for each stage.
+    by one command for each stage. A line is repeated for each host or DAG that its values name.
     """
 
     key: str
@@ -34,11 +34,14 @@ class Procedure:
     page: str = ""
 
 
-_FORCE_QUORUM = "Stop-Service ClusSvc\nStart-ClusterNode -ForceQuorum"
+_FORCE_QUORUM = (
+    "Stop-Service ClusSvc\nStart-ClusterNode -ForceQuorum\n"
+    "(Get-ClusterNode $env:COMPUTERNAME).NodeWeight = 1"
+)
 _REJOIN = Step("rejoin", "Start-ClusterNode -PreventQuorum")
 _REGISTER = Step("register")
 _GROUP = "ALTER AVAILABILITY GROUP [<AG>]"
-_DAG = "DatabaseAvailabilityGroup -Identity '<DAG>'"
+_DAG = "DatabaseAvailabilityGroup -Identity {dag}"
 _PARTNERSHIP = (
     "Set-SRPartnership -NewSourceComputerName {%s} -SourceRGName {%s_group}"
     " -DestinationComputerName {%s} -DestinationRGName {%s_group}"
@@ -56,19 +59,19 @@ BY_KIND: Mapping[str, Procedure] = {
         failback=(
             Step(
                 "replica.receive",
-                "$vms | Set-VMReplication -AsReplica -AllowedPrimaryServer {target_server}",
+                "{vms} | Set-VMReplication -AsReplica -AllowedPrimaryServer {target_server}",
                 loses_data=True,
             ),
             Step(
                 "replica.reverse",
-                "$vms | Set-VMReplication -Reverse -ReplicaServerName {source_server}"
+                "{vms} | Set-VMReplication -Reverse -ReplicaServerName {source_server}"
                 "{target_certificate}\n$vms | Start-VMInitialReplication",
             ),
             Step("replica.prepare", "$vms | Stop-VM\n$vms | Start-VMFailover -Prepare"),
             Step(
                 "replica.return",
                 "$vms | Start-VMFailover\n"
-                "$vms | Set-VMReplication -Reverse -ReplicaServerName {target_server}"
+                "{vms} | Set-VMReplication -Reverse -ReplicaServerName {target_server}"
                 "{source_certificate}\n$vms | Start-VM",
             ),
         ),
@@ -185,6 +188,6 @@ def procedure_id(workload: Workload, copy: Copy) -> str:
         return "dag"
     if workload.deployment == "log-shipping":
         return "log-shipping"
-    if (workload.product, workload.deployment) == ("file-server", "multi-master"):
+    if workload.is_dfs_member:
         return "dfs-replication"
     return _OF_PRODUCT.get(workload.product, copy.kind)

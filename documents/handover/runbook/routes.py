@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from itertools import chain
 from textwrap import indent
 from typing import NamedTuple
 
@@ -17,7 +19,7 @@ from documents.writing.markdown import escape, visible_single_line
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep, copy_kinds_by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Role, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Machine, Role, Workload
 
 
 class Route(NamedTuple):
@@ -100,8 +102,11 @@ class RouteWriter:
         yield self.text("runbook.loses-data", step=text) if step.loses_data else text
         blocks = list(self._selections()) if step.selects_vms else []
         if step.commands:
-            literals = self._literals("source") | self._literals("target")
-            blocks.append(step.commands.format(**literals))
+            lines = (
+                dict.fromkeys(line.format(**literals) for literals in self._argument_sets)
+                for line in step.commands.splitlines()
+            )
+            blocks.append("\n".join(chain.from_iterable(lines)))
         # Names are quoted and never begin a line, so they cannot end the block.
         yield from (f"```{step.syntax}\n{block}\n```" for block in blocks)
 
@@ -109,43 +114,71 @@ class RouteWriter:
         is_local = self.route.source == self.route.target
         return self.text(f"runbook.local.{end}") if is_local else self.ends[end].label
 
-    def _literals(self, end: str) -> dict[str, str]:
-        """Return the arguments that describe one end; unknown ones are placeholders."""
+    @cached_property
+    def _argument_sets(self) -> list[dict[str, str]]:
+        """The arguments of the commands: one set for each receiving host, or for each DAG."""
+        common = self._literals("source") | self._literals("target") | {"vms": "$vms"}
+        if hosts := self._replica_names_by_host():
+            return [
+                common | self._literals("target", host) | {"vms": f"$vms | {_name_filter(names)}"}
+                for host, names in sorted(hosts.items())
+            ]
+        entered = self.ends["source"].sheet_value_or_none
+        dags = [entered("guest-name", workload.name, "dag") for workload in self.workloads]
+        return [common | {"dag": _quoted(name or "<DAG>")} for name in dags or [None]]
+
+    def _replica_names_by_host(self) -> dict[int, list[str]]:
+        hosts = Replication(self.ends["target"]).fixed_hosts()
+        return group_by_key(
+            (hosts[vm], self._vm_name(vm))
+            for workload in self.workloads
+            for vm in workload.machines_in_roles(Role.REPLICA)
+            if vm in hosts
+        )
+
+    def _literals(self, end: str, host: int = 0) -> dict[str, str]:
+        """Return the arguments for one end, or one host of it; unknown ones are placeholders."""
         scope, place = self.ends[end], self._place(end)
+        place = scope.host_name_in_drawings(host) if host else place
 
         def literal(kind: str, value: object = FILL_IN) -> str:
             blank = self.text(f"runbook.blank.{kind}", name=place)
             return _quoted(f"<{blank}>" if value == FILL_IN else str(value))
 
-        server, *others = replica_server_full_names(scope)
-        thumbprint = FILL_IN if others else Replication(scope).certificate_thumbprint()
+        servers = replica_server_full_names(scope)
+        server = thumbprint = FILL_IN
+        if number := host or int(len(servers) == 1):
+            server = servers[number - 1]
+            thumbprint = Replication(scope).certificate_thumbprint(number)
         certificate = f" -CertificateThumbprint {literal('thumbprint', thumbprint)}"
         return {
             end: literal("cluster", scope.sheet_value_or_placeholder("cluster-name")),
             f"{end}_group": literal("group"),
             f"{end}_ad": literal("ad"),
-            f"{end}_server": literal("server", FILL_IN if others else server),
+            f"{end}_server": literal("server", server),
             f"{end}_certificate": certificate if self.route.uses_certificate else "",
         }
 
     def _selections(self) -> Iterator[str]:
-        """Yield a command for each stage. Unlike ``-Name``, ``-in`` expands no wildcards."""
+        """Yield a command for each stage."""
         stages = group_by_key(
-            (self.stages[workload.name], name)
+            (self.stages[workload.name], self._vm_name(vm))
             for workload in self.workloads
-            for name in self._vm_names(workload)
+            for vm in workload.machines
+            if vm.role is Role.REPLICA
         )
+        label = self.text("runbook.column.stage")
         for stage, names in stages.items():
-            listed = ", ".join(map(_quoted, dict.fromkeys(names)))
-            label = self.text("runbook.column.stage")
-            yield f"$vms = Get-VM | Where-Object Name -in {listed}  # {label} {stage}\n$vms"
+            yield f"$vms = Get-VM | {_name_filter(names)}  # {label} {stage}\n$vms"
 
-    def _vm_names(self, workload: Workload) -> Iterator[str]:
-        blank = self.text("runbook.blank.vms", name=workload.name)
-        for vm in workload.machines:
-            if vm.role is Role.REPLICA:
-                name = self.ends["source"].vm_name_or_placeholder(vm)
-                yield f"<{blank}>" if name == FILL_IN else name
+    def _vm_name(self, vm: Machine) -> str:
+        name = self.ends["source"].vm_name_or_placeholder(vm)
+        return f"<{self.text('runbook.blank.vms', name=vm.workload)}>" if name == FILL_IN else name
+
+
+def _name_filter(names: Sequence[str]) -> str:
+    """Return a filter for VMs. Unlike ``-Name``, ``-in`` expands no wildcards."""
+    return f"Where-Object Name -in {', '.join(map(_quoted, dict.fromkeys(names)))}"
 
 
 def _quoted(text: str) -> str:

@@ -259,6 +259,13 @@ class Workload:
         """Whether another vendor's cluster software protects the product."""
         return uses_third_party_cluster_software(self.product, self.deployment)
 
+    @property
+    def is_dfs_member(self) -> bool:
+        """Whether DFS Replication runs between its file servers, or to its standby."""
+        if self.copy and self.copy.certain and self.copy.kind == "dfs-replication":
+            return True
+        return (self.product, self.deployment) == ("file-server", "multi-master")
+
     def with_machines(self, machines: tuple[Machine, ...]) -> Workload:
         """Return this workload with other machines.
 

@@ -167,3 +167,7 @@ parameters.outside-subnet:
 parameters.shared-subnet:
   en: "{file}, {cell}: not used, because {found} shares a subnet with {other}. Each network and each path needs its own."
   ja: "{file} の {cell}: {found} は {other} とサブネットが重なるため、使用しません。ネットワークとパスごとにサブネットを分けてください。"
+sheet.placement: {en: "VMs by host", ja: "ホスト別の配置"}
+machine.replica: {en: "replica", ja: "レプリカ"}
+host-total: {en: "Total of the host", ja: "ホストの合計"}
+column.host-storage: {en: "Usable storage needed, with growth and free space (GB)", ja: "必要な実効容量 (増加分と空き領域を含む、GB)"}

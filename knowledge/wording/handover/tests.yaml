@@ -36,9 +36,7 @@ trial.how.smaller-place:
 trial.how.line:
   en: Disconnect all links between the two locations.
   ja: 2 か所の間のすべての回線を切断
-trial.how.witness:
-  en: Disconnect the witness (its disk, share or network). Then drain one host and restart it.
-  ja: クォーラム監視のディスク、共有、またはネットワークを切断した後、ホスト 1 台をドレインして再起動
+trial.how.witness: {en: "With all hosts running, disconnect the witness (its disk, share or network) and check the VMs. Reconnect it, and wait until it is online before any host is stopped.", ja: "全ホストの稼働中に、クォーラム監視のディスク、共有、またはネットワークを切断し、仮想マシンの稼働を確認。ホストの停止は、再接続してオンラインに戻るまで禁止"}
 trial.how.switch:
   en: Unplug one cable of each network in turn. Then switch off one physical switch.
   ja: ネットワークごとにケーブルを 1 本ずつ抜いて確認した後、物理スイッチ 1 台の電源を切断
@@ -118,3 +116,6 @@ trial.service-failure.how: {en: End the process of the service on the active VM.
 trial.service-failure.expected: {en: The service can be used again., ja: サービスが再び利用可能}
 trial.guest-quorum: {en: Quorum and witness of the guests, ja: ゲストの票とクォーラム監視}
 trial.guest-quorum.how: {en: "In each guest cluster, check the votes of the members and the kind and location of the witness.", ja: 各ゲスト クラスターで、メンバーの票と、クォーラム監視の種類および配置を確認する。}
+trial.recovery-host: {en: "A recovery host fails", ja: "復旧先のホスト障害"}
+trial.recovery-host.how: {en: "In each cluster, cut the power of one host that runs a clustered test VM and any Replica Broker.", ja: "各クラスターで、クラスター化した試験用の仮想マシンとレプリカ ブローカー (使用時) が稼働するホスト 1 台の電源を切断"}
+trial.recovery-host.expected: {en: "They restart on another host, and replication resumes.", ja: "別のホストで再起動し、レプリケーションも再開"}

@@ -5,7 +5,7 @@ task.set-group-witness:
   ja: 可用性グループのクラスターにクォーラム監視を設定し、どのレプリカとも同時に停止しない場所に置く。ホスト クラスターのクォーラム監視は、このクラスターの票にはならない。
 task.set-dag-witness:
   name: {en: Give the DAG a witness server, ja: DAG のミラーリング監視サーバーの設定}
-  en: Name a witness server that is no member of the DAG and shares no host with one, and turn on Datacenter Activation Coordination (DAC) mode. With members at two sites, set any alternate witness and rehearse the datacenter switchover, which needs DAC mode. If the witness is no Exchange server, add Exchange Trusted Subsystem to its local administrators.
+  en: Name a witness server that is no member of the DAG and shares no host with one, and turn on Datacenter Activation Coordination (DAC) mode. With members at two sites, set the alternate witness if the design has one, and rehearse the datacenter switchover, which needs DAC mode. If the witness is no Exchange server, add Exchange Trusted Subsystem to its local administrators.
   ja: DAG のメンバーではなく、メンバーと同じホストにも載らないサーバーをミラーリング監視サーバーに指定し、データセンターのアクティブ化調整 (DAC) モードを有効にする。メンバーが 2 サイトにある場合は、必要な代替ミラーリング監視サーバーを設定し、データセンターの切り替え (DAC モードが前提) の手順を訓練する。ミラーリング監視サーバーが Exchange サーバーでない場合は、そのローカル管理者に Exchange Trusted Subsystem を追加する。
 finding.group-on-linux:
   name: {en: Availability group on Linux, ja: Linux 上の可用性グループ}

@@ -1,0 +1,97 @@
+"""The standalone host of each VM, chosen so that the ordered memory and licences suffice."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from knowledge.estate.blueprint.model import NOT_WINDOWS_SERVER, Blueprint, Cluster, Machine
+from knowledge.estate.capacity.growth import PERCENT, grown_size_percent_by_workload
+
+
+class Guest(NamedTuple):
+    """What a VM takes of a host, in GB. Guests of the same group ``apart`` avoid each other."""
+
+    memory: float
+    disk: float
+    apart: str = ""
+    needs_licence: bool = True
+
+
+@dataclass(slots=True)
+class _Host:
+    number: int
+    memory: float = 0
+    disk: float = 0
+    licensed: int = 0
+    groups: Counter[str] = field(default_factory=Counter)
+
+    def add(self, guest: Guest) -> None:
+        self.memory += guest.memory
+        self.disk += guest.disk
+        self.licensed += guest.needs_licence
+        self.groups[guest.apart] += bool(guest.apart)
+
+
+_STRATEGIES = ((1, 0), (0, 1), (-1, 0))
+"""Weights of memory and disk in the choice of a host: level either, or pack the memory tightly."""
+
+
+def host_number_by_machine(blueprint: Blueprint, cluster: Cluster) -> dict[Machine, int]:
+    """Return the host of each VM and replica, counting from 1."""
+    machines = blueprint.machines_on(cluster.name)
+    growth = grown_size_percent_by_workload(blueprint, cluster, machines)
+    guests = [
+        Guest(
+            memory=(vm.size.memory or 1) * growth[vm.workload] / PERCENT,
+            disk=vm.size.gb_on_host_volumes * growth[vm.workload] / PERCENT,
+            apart=vm.apart,
+            needs_licence=vm.guest_system not in NOT_WINDOWS_SERVER,
+        )
+        for vm in machines
+    ]
+    numbers = host_numbers(guests, hosts=cluster.hosts or 1, room=cluster.host.memory_gb or 0)
+    return dict(zip(machines, numbers, strict=True))
+
+
+def host_numbers(guests: Sequence[Guest], *, hosts: int, room: float) -> list[int]:
+    """Return the host of each guest in the best of a few quick distributions.
+
+    Fitting the ``room`` in memory counts most, then keeping groups apart, then the even spread of
+    guests that the licences assume, then an even spread of disks.
+    """
+    return min(_cost_and_numbers(guests, hosts, room, weights) for weights in _STRATEGIES)[1]
+
+
+def _cost_and_numbers(
+    guests: Sequence[Guest], count: int, room: float, weights: tuple[int, int]
+) -> tuple[tuple[float, ...], list[int]]:
+    hosts = [_Host(number) for number in range(1, count + 1)]
+    share = -(-sum(guest.needs_licence for guest in guests) // count)
+
+    def load(of: Guest | _Host) -> float:
+        return weights[0] * of.memory + weights[1] * of.disk
+
+    def best_host(guest: Guest) -> _Host:
+        return min(
+            hosts,
+            key=lambda host: (
+                host.memory + guest.memory > room,
+                host.groups[guest.apart],
+                guest.needs_licence and host.licensed >= share,
+                load(host),
+            ),
+        )
+
+    numbers, together = [0] * len(guests), 0
+    for index, guest in sorted(enumerate(guests), key=lambda pair: -abs(load(pair[1]))):
+        host = best_host(guest)
+        together += host.groups[guest.apart]
+        host.add(guest)
+        numbers[index] = host.number
+    memory, licensed, disk = map(
+        max, zip(*((h.memory, h.licensed, h.disk) for h in hosts), strict=True)
+    )
+    return (max(memory, room), together, licensed, disk, memory), numbers
