@@ -87,6 +87,7 @@ def test_sheet_values_and_runbook_name_the_same_host(advice):
     port, _ = values_of_all_clusters(Context(advice, "en"), parameters)
     servers = {own["Machine"]: own["Server"] for own in port.all_script_values()["Replication"]}
     assert len(servers) == 5
+    assert "VMs by host" in plan_of(advice)
     assert servers == {vm: f"C2-{host}.example.test" for vm, host in hosts.items()}
     text = runbook(advice, "en", parameters)
     for vm, server in servers.items():

@@ -220,6 +220,7 @@ def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iter
         ("dsm", "storage", cluster.storage == "fc-san" and not values["Multipath"]),
         ("drives", "validation", values["SinglePool"]),
         (storage, "volumes", not values["Volumes"]),
+        ("placement", "settle", bool(cluster.replication.fixed_hosts())),
         (machines, "machines", bool(cluster.running_machines)),
         ("stop-action", "machines", bool(cluster.running_machines) and not values["SavesMemory"]),
     ):
