@@ -8,7 +8,7 @@ names.in-tier: {en: "{title}: {name}", ja: "{title}: {name}"}
 names.example: {en: "{name} etc.", ja: "{name} など"}
 names.again: {en: "{name} (as above)", ja: "{name} (再掲)"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
-names.new-controller: {en: "New domain controller", ja: "新規のドメイン コントローラー"}
+names.new-controller: {en: "New DC", ja: "新規の DC"}
 method.only-affected: {en: "affects only {name}", ja: "該当は{name}のみ"}
 names.for: {en: "for {name}", ja: "{name}用"}
 plain: {en: "{text}", ja: "{text}"}
@@ -218,7 +218,7 @@ note.arbiter.third-place: {en: "Storage arbiter at a third site", ja: "第 3 の
 note.replication-software: {en: "Replication software", ja: "複製ソフトウェア"}
 note.backup.third-place: {en: "Off-site backup", ja: "遠隔地バックアップ"}
 note.backup: {en: "Backup copy at another site", ja: "別サイトへのバックアップのコピー"}
-note.backup.held: {en: "Holds backup copies", ja: "他サイトのバックアップを保管"}
+note.backup.held: {en: "Holds the backups of", ja: "バックアップの受け入れ元"}
 note.backup-store: {en: "Backup repository", ja: "バックアップ保存先"}
 note.backup-store.sized: {en: "Backup repository, {size}", ja: "バックアップ保存先 {size}"}
 note.line: {en: "Building link", ja: "建物間の回線"}
