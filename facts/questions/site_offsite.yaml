@@ -25,6 +25,7 @@
     en: "Leave out what other traffic needs. If replication falls behind, more data is lost."
     ja: "ほかの通信に必要な分を除いた値を入力します。転送が変更量に追いつかないと、失われるデータが増えます。"
 - id: offsite.backup
+  open: true
   states: backup
   kind: word
   change: purchase

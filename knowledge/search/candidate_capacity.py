@@ -15,7 +15,7 @@ from knowledge.estate.capacity.configurations import (
     memory_gb_for_s2d_cache,
     memory_to_install,
 )
-from knowledge.estate.capacity.replication import next_sold_mbps
+from knowledge.estate.capacity.replication import next_sold_mbps, speed_to_order
 from knowledge.estate.planning.offsite import BANDWIDTH
 from knowledge.search.change_builders import Changes, link_change, site_change
 from knowledge.search.changes import Point
@@ -36,7 +36,11 @@ def changes_for_missed_capacity(
         yield site_change(cluster, BANDWIDTH, next_sold_mbps(row.required or 1))
     elif row.measure is Measure.BANDWIDTH:
         link = next(link for link in assessment.blueprint.links.values() if link.name == row.link)
-        yield link_change(link, "replica_mbps", next_sold_mbps(row.required or 1))
+        yield link_change(
+            link,
+            "replica_mbps",
+            speed_to_order(assessment.blueprint, row.required or 1, *link.between),
+        )
     elif row.measure is Measure.PROCESSORS:
         yield site_change(cluster, "host_cores", round_up_to_orderable_cores(int(values["cores"])))
     elif row.measure is Measure.MEMORY:

@@ -141,7 +141,7 @@ witness.none: {en: none, ja: なし}
 witness.cloud: {en: in the cloud, ja: クラウド監視}
 witness.storage: {en: a shared disk, ja: 共有ディスク}
 witness.hosts: {en: a share in a new VM, ja: 追加する仮想マシン上の共有}
-witness.site: {en: "a share at the same site, outside the hosts", ja: "サイト内のホスト外の共有"}
+witness.site: {en: "a share at the same site, outside the hosts", ja: "同じサイトにあるホスト以外の機器の共有"}
 witness.third-place: {en: a share at a third location, ja: 第 3 の拠点の共有}
 
 reason.site-stops: {en: The hosts and the storage of the site are lost., ja: サイトのホストとストレージが失われる。}

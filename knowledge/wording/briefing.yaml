@@ -11,7 +11,7 @@ note.strictest: {en: "A row shows the strictest target of its systems.", ja: "�
 rest: {en: "The other {vms}", ja: "その他の{vms}"}
 site-lost: {en: "Loss of {site}", ja: "{site}の被災"}
 note.stateless: {en: "Stateless VMs lose the changes to settings and content since their last replication or backup.", ja: "ステートレスでも、最後の複製後に変更した設定とコンテンツは損失の対象。"}
-note.clean-up: {en: "For data corruption, finding the damage and cleaning up after an attack are not included.", ja: "データ破損時の値は、発見までの時間と攻撃後の調査・駆除を除いたもの。"}
+note.clean-up: {en: "For data corruption, finding the damage and cleaning up after an attack are not included.", ja: "データ破損時の値は、発見までの時間と調査・駆除を除く。"}
 note.preset: {en: "† marks an assumed target that nobody has confirmed.", ja: "† は未確認の想定値。"}
 limit: {en: "({time})", ja: "({time})"}
 limit.preset: {en: "({time}†)", ja: "({time}†)"}

@@ -30,7 +30,7 @@ ignored: {en: "{count} specified answers, which other answers leave without effe
 times: {en: "Actual downtime. All times are planning ranges; measure them in the acceptance tests.", ja: 実際の停止時間 (本書の値は目安であり、受け入れ試験で測定する)}
 operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (訓練済みの担当者の常時対応が前提)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
-others: {en: "Backup products, security and access rights, and performance tuning.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整 (本書の対象外)}
+others: {en: "Backup products, security and access rights, and performance tuning.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整}
 column.whom: {en: Applies to, ja: 対象}
 risks: {en: "The risks that remain are listed {table}.", ja: "本設計に残るリスクを表 {table} に示す。"}
 everybody: {en: "All", ja: "全体"}

@@ -97,6 +97,10 @@ result.no-room: {en: "{count} systems lack room", ja: "{count} システムは�
 result.no-room.one: {en: "1 system lacks room", ja: "1 システムは容量不足"}
 result.at-most: {en: "up to {count} systems stay down", ja: "最大 {count} システムが停止"}
 result.at-most.one: {en: "1 system may stay down", ja: "最大 1 システムが停止"}
+result.awaits-restore: {en: "{count} systems need a restore", ja: "{count} システムは要復元"}
+result.awaits-restore.one: {en: "1 system needs a restore", ja: "1 システムは要復元"}
+result.awaits-restore.vms: {en: "{count} VMs need a restore", ja: "VM {count} 台は要復元"}
+result.awaits-restore.vms.one: {en: "1 VM needs a restore", ja: "VM 1 台は要復元"}
 result.down: {en: "{count} systems stay down", ja: "{count} システムは停止"}
 result.down.one: {en: "1 system stays down", ja: "1 システムは停止"}
 result.elsewhere: {en: "{count} at other sites included", ja: "他サイトの {count} システムを含む"}

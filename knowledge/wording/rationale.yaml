@@ -112,7 +112,7 @@ assumed.host_partners.yes: {en: "There are at least two hosts of each processor 
 assumed.standing.no: {en: "The hosts are newly built.", ja: "ホストは新規に構築する。"}
 assumed.adapters.no-limit: {en: "Each host can get as many network ports as it needs.", ja: "各ホストには、必要な数の NIC ポートを搭載できる。"}
 assumed.guests_use_iscsi.no: {en: "No guest connects to iSCSI storage itself.", ja: "ゲスト OS から iSCSI ストレージに直接は接続しない。"}
-assumed.deployment.standalone: {en: "The product's own clustering or replication is not in use.", ja: "製品独自のクラスターや複製の機能は使用していない。"}
+assumed.deployment.standalone: {en: "The product's own clustering or replication is not in use.", ja: "製品独自のクラスターや複製は使用していない。"}
 assumed.instances.no-limit: {en: "Further VMs may be added.", ja: "必要であれば、仮想マシンを追加できる。"}
 assumed.cluster_aware.no: {en: "The application has no support for failover clustering.", ja: "アプリケーションは、フェールオーバー クラスターに対応していない。"}
 assumed.stateful.yes: {en: "The applications are stateful, so load balancing cannot replace a restart.", ja: "アプリケーションはステートフルのため、負荷分散だけでは代替できない。"}

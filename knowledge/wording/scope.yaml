@@ -9,7 +9,7 @@ listed: {en: "All **{n}** listed virtual machines (VMs) are in scope.", ja: "台
 listed.one: &one {en: "The design is for **one** virtual machine (VM).", ja: "対象の仮想マシンは **1 台**である。"}
 stated: {en: "The design is for **{n}** virtual machines (VMs).", ja: "対象の仮想マシンは **{n} 台**である。"}
 stated.one: *one
-added: {en: "We add {vms} for availability.", ja: "可用性を確保するため、仮想マシン{vms}を追加する。"}
+added: {en: "We add {vms} for availability.", ja: "冗長化のため、仮想マシン{vms}を追加する。"}
 desktops: {en: "This is a desktop estate: {count} VMs run a client release of Windows. They are sized like servers; the broker, its pools and images, and the licences for desktops are not designed here.", ja: "{count} 台がクライアント版の Windows であり、仮想デスクトップ (VDI) が中心の環境である。サイジングはサーバーと同じ方法で行っており、接続ブローカー、プール、マスター イメージ、デスクトップのライセンスは本設計に含まない。"}
 about.systems: {en: "The table {table} lists the systems, with VM counts in parentheses.", ja: "対象システムを表 {table} に示す。括弧内は台数 (無記載は 1 台) である。"}
 about.kinds: {en: "The table {table} shows the VMs, by kind where there are many.", ja: "対象の仮想マシンを表 {table} に示す。台数が多いものは、種類別に示す。"}

@@ -143,7 +143,7 @@ why.replica-certificate-requirements: {en: "Each host and each broker needs a ce
 why.replica-broker-per-clustered-site: {en: "A cluster receives replicas only through its broker, also when failing back.", ja: 切り戻しを含め、クラスターでの受信に必要である。}
 value.replica-broker-needs-name-and-address: {en: "with a name, an IP address and a computer object", ja: 名前、IP アドレス、コンピューター オブジェクトを用意}
 why.replica-planned-swaps-roles: {en: "The VM shuts down and sends its last changes, so no data is lost; the sides can then swap roles.", ja: 仮想マシンを停止して残りの変更を転送するため、データは失われない。その後、役割を入れ替えられる。}
-why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 最後に完了した転送より後の更新は失われる。}
+why.replica-loses-up-to-an-interval: {en: Changes since the last completed transfer are lost., ja: 未転送の更新は失われる。}
 why.replica-reverses-after-unplanned: {en: "Until the reversal, the VM has no replica.", ja: 反転するまでレプリカはない。}
 why.replica-runs-over-http.open-replica-http: {en: "Receiving hosts must accept TCP port {http_port}.", ja: "受信側のホストで、TCP {http_port} 番ポートへの通信を許可する。"}
 why.replica-runs-over-http.issue-replica-certificates: {en: "Receiving hosts must accept TCP port {https_port}.", ja: "受信側のホストで、TCP {https_port} 番ポートへの通信を許可する。"}
@@ -153,7 +153,7 @@ lead: {en: "{title} are shown {table}.", ja: "{title}を表 {table} に示す。
 
 name.nlb: {en: Mode of guest NLB, ja: ゲスト NLB の操作モード}
 value.nlb-unicast-needs-spoofing: {en: with MAC address spoofing enabled on the virtual network adapters, ja: 仮想ネットワーク アダプターで MAC アドレスのスプーフィングを有効化}
-why.nlb-unicast-floods-switches: {en: "NLB replaces the MAC address, and the switches send its traffic to all ports; a separate VLAN limits this.", ja: NLB が MAC アドレスを置き換え、スイッチはその通信を全ポートに送る。専用の VLAN で影響範囲を限定する。}
+why.nlb-unicast-floods-switches: {en: "NLB replaces the MAC address, and the switches send its traffic to all ports; a separate VLAN limits this.", ja: NLB が MAC アドレスを置き換え、スイッチはその通信を全ポートに送る。専用の VLAN で限定する。}
 why.nlb-multicast-needs-static-entries: {en: "The switches need a static ARP entry, and static MAC address entries on the ports of all hosts.", ja: スイッチに、静的 ARP エントリと、全ホストの接続ポートの静的 MAC アドレス エントリが必要である。}
 why.nlb-igmp-needs-snooping: {en: The switches need IGMP snooping., ja: IGMP スヌーピングに対応したスイッチが必要である。}
 
@@ -163,7 +163,7 @@ value.replica-drills-are-regular: {en: once a month, ja: 頻度は月に 1 回}
 why.replica-test-failover-beside-production: {en: It shows that the replicas start; production and replication continue., ja: 本番と複製を止めずに、レプリカの起動を確認する。}
 name.failback: {en: Failback, ja: フェールバック (切り戻し)}
 failback: {en: by a planned failover, ja: 計画フェールオーバーで実施}
-why.replica-planned-failover-prerequisites: {en: "The original hosts must accept replicas, and the VM is shut down for the move.", ja: 元のホストにも複製の受信設定が必要である。切り戻しの際は、仮想マシンを停止する。}
+why.replica-planned-failover-prerequisites: {en: "The original hosts must accept replicas, and the VM is shut down for the move.", ja: 元のホストの受信設定と、仮想マシンの停止が必要である。}
 why.replica-host-runs-the-machine-version: {en: "The two sides run different releases: a VM whose configuration version is raised on the newer hosts cannot start on the older ones.", ja: 複製元と複製先でホストのバージョンが異なる。新しい側で構成バージョンを上げた仮想マシンは、古い側では起動できない。}
 why.replica-with-2012-unstated: {en: Replication back to Windows Server 2012 is not documented (to be confirmed)., ja: Windows Server 2012 へ戻す方向の複製については、記載がない (要確認)。}
 

@@ -51,7 +51,7 @@ after.location-loss: {en: "the loss of a building", ja: "一方の建物の被�
 protection: {en: 'Protection of each system', ja: システムごとの保護方式}
 host.restart-and-live-migration:
   en: The host cluster restarts the VMs of a failed host, and moves running ones for maintenance.
-  ja: ホスト クラスターは、仮想マシンをホストの故障時に自動で再起動し、保守時は無停止で移動する。
+  ja: ホスト クラスターは、仮想マシンをホスト障害時に自動で再起動し、保守時は無停止で移動する。
 host.restart-only: {en: "A move for maintenance causes brief downtime; after a failure, the cluster restarts the VMs.", ja: 保守時の移動には短時間の停止を伴う。故障時は、クラスターが自動で再起動する。}
 host.restart-alone: {en: "A move for maintenance needs a shutdown; after a failure, the cluster restarts the VMs.", ja: 保守時の移動にはシャットダウンが必要である。故障時は、クラスターが自動で再起動する。}
 host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only by the replica.", ja: クラスターによる再起動がないため、ホストの障害にはレプリカだけで備える。}

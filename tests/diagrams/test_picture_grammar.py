@@ -495,6 +495,7 @@ def test_a_virtual_san_has_drives_in_the_hosts_that_hold_a_copy(copies):
 @pytest.mark.sweep
 def test_an_arbiter_at_a_third_place_stands_outside_and_one_in_a_building_inside():
     site = "name: Main, host_release: 2025, host_count: 4, shared_storage: {fc-san: yes}"
+    site += ", offsite: {backup: no}"
     site += ", witness: {two_places: yes, azure: yes}, places: {replication: array-active"
     picture = design(APP, sites=[site + ", arbiter: third-place}"])
     assert sorted(names(picture.canvas(), "outside")) == ["arbiter", "host-witness"]

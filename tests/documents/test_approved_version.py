@@ -60,7 +60,9 @@ def with_entries(design, field, entries):
     signature = design.signed[-1]
     merged = dict(getattr(signature, field)) | entries
     kept = tuple(entry for entry in merged.items() if entry[1] is not None)
-    return reopened(replace(design, signed=(replace(signature, **{field: kept}),)))
+    return reopened(
+        replace(design, signed=(*design.signed[:-1], replace(signature, **{field: kept})))
+    )
 
 
 def decision_tables(advice):

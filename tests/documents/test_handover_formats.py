@@ -89,8 +89,8 @@ def test_each_decision_has_its_record():
     expected = [one for one in sites if parent_option_may_be_chosen(advice, one)]
     assert len([one for one in files if one.startswith("site-")]) == len(expected)
     (customer,) = (files[path].decode() for path in files.keys() - of_the_rules(files).keys())
-    assert "**Keep a copy of the backups away from the site.** A backup at the site" in customer
-    assert "| +" in customer
+    assert "**Recommended: Keep a copy off site.** | A backup at the site" in customer
+    assert "TB off-site storage" in customer
     for path, content in of_the_rules(files).items():
         assert re.fullmatch(r"[\w-]+/[0-9]{4}-[\w-]+\.md", path)
         _, front, text = content.decode("utf-8").split("---\n", 2)

@@ -15,6 +15,7 @@ from documents.writing.markdown import escape
 from facts.kinds.copy_kinds import copy_kinds_by_id
 from knowledge.estate.assessment.ordering.hardware import hardware_items_for_site
 from knowledge.estate.assessment.ordering.installation import INSTALLATIONS
+from knowledge.estate.assessment.ordering.prices import items_to_buy
 from knowledge.estate.blueprint.parts import Duty, Ownership, PartKind
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.cables import new_part_title
@@ -113,7 +114,9 @@ def test_the_reseller_gets_the_specification_of_the_rationale(seed):
     blueprint, language = context.blueprint, context.language
     rows = next(iter(cells_of(order_workbook(context.advice, language)).values()))
     priced = replace(blueprint, terms=replace(blueprint.terms, prices={"server": 1}))
-    for _, name, text in worded_order_items(priced, context.assessment.order_items, language):
+    for _, name, text in worded_order_items(
+        priced, items_to_buy(context.assessment.order_items, {}), language
+    ):
         assert any(row[1].startswith(name) and row[1].endswith(text) for row in rows)
 
 

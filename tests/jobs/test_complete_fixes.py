@@ -16,6 +16,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.search.changes import answer_at
 from knowledge.search.taking_cures import advice_after_curing_changes
+from knowledge.tables.choices import trades_by_topic
 from knowledge.text.search.customer_decisions import choice_instruction
 from tests.support.cures import build_steps
 
@@ -52,7 +53,10 @@ def one_host(needs, names=NAMES, **site):
 
 
 def first_decision(result):
-    numbered = numbered_decisions(result.advice)[0]
+    """The first decision on a miss or a condition, else the first trade."""
+    numbered = min(
+        numbered_decisions(result.advice), key=lambda own: own.decision.topic in trades_by_topic()
+    )
     return numbered, [
         own for own in choices_of(result.advice, numbered.decision) if not own.is_current
     ]

@@ -392,6 +392,8 @@ def check_claims(picture):
             if route:
                 copy = workload.copy if route.target else workload.offsite
                 interval = workload.extension.interval_s if is_third else copy.interval_s
+                if route.is_backup:  # its own interval is the age
+                    interval = copy.sent_every_s or interval
                 assert (route.kind, route.interval_s) == (copy.kind, interval or 0)
                 assert route.synchronous == bool(route.target and copy.synchronous)
                 assert name in {vm.workload for vm in band.machines}

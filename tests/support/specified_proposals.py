@@ -102,5 +102,7 @@ def differences_when_specified(
     before, after = status_and_hardware(advice), status_and_hardware(specified)
     if change[0].question == "witness.share":  # a specified device counts as owned
         for counts in (before, after):
-            del counts[change[0].label, "witness-nas"]
+            counts[change[0].label, "switch-port/1g"] -= counts.pop(
+                (change[0].label, "witness-nas"), 0
+            )
     return {key: (before[key], after[key]) for key in before | after if before[key] != after[key]}

@@ -21,6 +21,8 @@ class Result(StrEnum):
     IN_DOUBT = "in-doubt"
     NO_ROOM = "no-room"
     """Not all VMs fit, and nothing says which of them are left out."""
+    AWAITS_RESTORE = "awaits-restore"
+    """Counted apart from ``DOWN``: only an off-site restore without a target brings it back."""
     DOWN = "down"
 
 
@@ -50,7 +52,10 @@ def workloads_by_result(recoveries: Iterable[Recovery]) -> dict[Result, list[str
     """Return the workloads that have each result."""
     results: dict[Result, list[str]] = {result: [] for result in Result}
     for recovery in recoveries:
-        results[result_of_recovery(recovery)].append(recovery.workload)
+        result = (
+            Result.AWAITS_RESTORE if recovery.cell.restored_loss else result_of_recovery(recovery)
+        )
+        results[result].append(recovery.workload)
     return results
 
 

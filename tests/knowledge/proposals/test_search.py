@@ -148,7 +148,7 @@ def test_a_site_in_operation_gets_a_deployment_only_on_request():
 @pytest.mark.parametrize(
     ("limits", "condition"),
     [
-        ({"loss": "1 d", "outage": "3 d"}, "backup-restore"),
+        ({"loss": "1 d", "outage": "36 h"}, "backup-restore"),
         ({"loss": "15 min", "outage": "4 h"}, "azure-site-recovery"),
         ({"loss": 0, "outage": "10 min"}, "second-building"),
     ],

@@ -75,7 +75,10 @@ def test_a_stated_server_for_the_witness_replaces_the_device_and_nothing_else():
     assert by_id("site")["witness.share"].is_open
     assert same_rows == rows
     (nas,) = (item for item in order if item.kind == "witness-nas")
-    order = [item for item in order if item is not nas]
+    (port,) = (
+        item for item in order if (item.kind, item.of, item.count) == ("switch-port", "1g", 1)
+    )
+    order = [item for item in order if item not in (nas, port)]
     changed = [(old.of, new.of) for old, new in zip(order, other_order, strict=True) if old != new]
     assert changed == [("usb-share", "file-share")]
 
