@@ -31,6 +31,7 @@ MAY_NAME_A_COPY = {
         "documents/chapters/configuration/settings.py",
         "documents/handover/build/replication.py",
         "documents/report.py",
+        "knowledge/briefing/subjects/additions.py",
         "knowledge/estate/assessment/checks/required_features.py",
         "knowledge/estate/assessment/risks.py",
         "knowledge/estate/licensing/windows.py",
@@ -45,6 +46,9 @@ MAY_NAME_A_COPY = {
         "documents/handover/runbook/document.py",
         "documents/handover/runbook/procedures.py",
         "documents/handover/runbook/routes.py",
+    ],
+    "DFS Replication, whose members are backed up inside the guests": [
+        "knowledge/estate/blueprint/workload.py",
     ],
     "log shipping, which is SQL Server's own": [
         "knowledge/estate/assessment/backup_notes.py",

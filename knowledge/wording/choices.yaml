@@ -7,7 +7,7 @@ merit.csv_lets_several_machines_share_a_lun: {en: "Many VMs share a volume, so t
 merit.csv_is_the_premise_of_a_host_cluster: {en: "All hosts use a volume at the same time, so a VM fails over without remounting it.", ja: "全ホストが同時に使用できるため、フェールオーバー時の再マウントが不要である。"}
 merit.san_volumes_are_formatted_with_ntfs: {en: "With NTFS, every host reads and writes the shared volumes directly.", ja: "各ホストが共有ボリュームを直接読み書きできる。"}
 merit.s2d_volumes_are_formatted_with_refs: {en: "Microsoft recommends ReFS for S2D.", ja: "S2D では、Microsoft が ReFS を推奨している。"}
-merit.the_cluster_balances_the_machines: {en: "The cluster moves VMs off busy hosts by live migration, which unlike quick migration does not stop them.", ja: "高負荷のホストから仮想マシンをライブ マイグレーションで移動する。クイック マイグレーションと異なり、停止は伴わない。"}
+merit.the_cluster_balances_the_machines: {en: "The cluster moves VMs off busy hosts by live migration, which unlike quick migration does not stop them.", ja: "高負荷のホストから仮想マシンをライブ マイグレーションで移動する。クイック マイグレーションと異なり、停止しない。"}
 merit.vmm_balances_the_machines: {en: "The dynamic optimization of Virtual Machine Manager spreads the VMs over the hosts.", ja: "VMM の動的最適化が、仮想マシンをクラスター内に分散する。"}
 merit.fast_adapters_can_be_shared: {en: "The hosts are planned with adapters of 10 Gbps or more. At that speed, several kinds of traffic can share them.", ja: "ホストの NIC は 10 Gbps 以上で計画している。この速度であれば、複数の種類の通信で NIC を共用できる。"}
 merit.standalone_hosts_share_one_switch: {en: "Without a cluster there is no cluster traffic to keep apart. The host and its VMs can share the ports of one virtual switch.", ja: "クラスターを構成しないため、分離すべきクラスターの通信がない。ホストと仮想マシンは、1 つの仮想スイッチのポートを共用できる。"}

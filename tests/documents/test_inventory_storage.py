@@ -173,7 +173,9 @@ def test_stated_guest_storage_is_judged_instead():
 @pytest.mark.parametrize("names", [["OLD1"], ["OLD1", "OLD2"]])
 def test_a_missing_figure_is_asked_of_the_vms_that_lack_it(sizes, names):
     lines = report(assess(design(*(f"{name},{sizes}" for name in names)))).splitlines()
-    asked = [line.split("|")[2] for line in lines if "Find out and state" in line]
+    asked = [
+        line.split("|")[1].partition(". ")[2] for line in lines if "Find out and enter" in line
+    ]
     assert [question.partition(":")[0].strip() for question in asked] == [" and ".join(names)]
     reasons = [line.partition("Not specified:")[2] for line in lines if "Not specified:" in line]
     assert reasons

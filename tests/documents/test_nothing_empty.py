@@ -52,4 +52,4 @@ def test_no_status_is_empty_no_answer_raw_and_each_use_one_figure(seed):
 def test_systems_that_cannot_wait_for_a_restart_share_one_sentence():
     text = report(example("reference-design-2022"), "ja")
     section = chapter(text, phrase("rationale.section.methods", "ja"))
-    assert section.count("複数のサーバーを稼働させ") == 1
+    assert section.count("先のサーバーも稼働させ") == 1

@@ -54,8 +54,8 @@ def parts():
 def test_lines_are_counted_and_their_speeds_are_not_added_up():
     (line,) = (row for row in order(text()) if row["Item"] == "WAN link for replication")
     assert (line["Quantity"], line["Where"]) == ("2", "1 each at Cardiff and Exeter")
-    needed = rows(text(), "Resource")[-1]["Needed"]
-    assert line["Specification"] == f"12 Mbps (the need is assumed to be {needed}), to Swindon"
+    assert rows(text(), "Resource")[-1]["Needed"] == "2 to 12 Mbps"
+    assert line["Specification"] == "20 Mbps (daily change assumed), to Swindon"
     assert "2 WAN links for replication" in chapter(text(), "1. Summary")
 
 

@@ -80,9 +80,9 @@ def test_page_one_has_the_background_first_and_the_decisions_last():
     places = [summary.index(part) for part in parts]
     assert places == sorted(places)
     made = [(row["Decided"], row["Remark"]) for row in rows(summary, "Decision", "Decided")]
-    risk = "all data of DB, ERP and Mail would be lost for good with the site."
+    risk = "All data of DB, ERP and Mail would be lost for good with the site."
     assert made == [
-        (f"No off-site backup. Unless one is arranged separately, {risk}", "–"),
+        (f"No off-site backup. {risk}", "–"),
         ("Three hosts.", "We patch on Sundays."),
     ]
     assert not any("Spare hosts" in row["Subject"] for row in decisions(summary))
@@ -155,7 +155,7 @@ def test_an_answer_survives_unrelated_edits_but_never_moves_to_another_question(
 @pytest.mark.sweep
 def test_an_accepted_miss_is_not_accepted_for_another_limit():
     strict, stricter = (advice_on(DESIGN.replace("1 h", limit)) for limit in ("90 s", "30 s"))
-    assert id_about(strict, "ERP will miss") != id_about(stricter, "ERP will miss")
+    assert id_about(strict, "Not met for ERP") != id_about(stricter, "Not met for ERP")
 
 
 def test_the_words_survive_an_update_of_the_inventory():

@@ -110,7 +110,7 @@ def test_a_verdict_that_rests_on_a_purchase_and_a_vendor_says_so():
     lost = happens(text, "one building is lost").values()
     assert {row.way.endswith("with conditions") for row in lost if "1 h" in row.outage} == {True}
     assert "second storage system" in text.partition("**Scope")[0]
-    asked = " ".join(row["We recommend"] for row in decisions(text)[:3])
+    asked = " ".join(row["To confirm"] for row in rows(text, "To confirm"))
     assert all(word in asked for word in ("second storage", "replicate", "witness"))
     assert assessment_of(city()).status == "met"
     on_screen = design_verdict_with_sources(assessment_of(city()), "en")

@@ -136,7 +136,8 @@ def test_what_the_design_proposes_is_not_called_an_assumption():
 
 def test_a_site_without_copies_asks_for_acceptance_and_says_what_would_help():
     advice = proposed(f"""
-sites: [{{name: Leeds, host_release: 2025, shared_storage: {{iscsi: yes}}}}]
+sites:
+- {{name: Leeds, host_release: 2025, shared_storage: {{iscsi: yes}}, offsite: {{backup: no}}}}
 workloads:
 - {{name: Directory, site: Leeds, {DIRECTORY}, survive: {{site: no}}}}
 - {{name: Apps, site: Leeds, product: other, instances: 9, {SIZE}, survive: {{site: no}}}}

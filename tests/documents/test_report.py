@@ -167,7 +167,9 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     refused = [row for row in decisions(text) if "(section 2.2)" in row["Subject"]]
     assert refused == decisions(text)[: len(refused)]
     opening = chapter(text, "1. Summary").partition("###")[0]
-    assert re.search(rf"{what}.*\\\[\d+\\\]", opening)
+    fault, _, reason = what.partition(". ")
+    assert fault in opening
+    assert any(re.search(rf"{reason}.*\[\d+", row["Expected"]) for row in rows(text, "Expected"))
     assert any(way_out.lower() in row["We recommend"].lower() for row in refused)
     assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 

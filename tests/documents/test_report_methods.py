@@ -13,6 +13,7 @@ from documents.summaries.methods import methods_json
 from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.guidance import guidance
+from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended, variants_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.search.proposals import descriptive_variant_name
@@ -136,7 +137,7 @@ def test_a_partner_is_explained_by_the_limit_that_a_restart_would_miss():
     restart = table["Host cluster"]["outage"]
     assert restart.endswith("6 min")
     assert phrase("why_design.partners.needed", "en", whom="DB", span=restart) in text
-    assert "within 5 min" in section(text, "methods")
+    assert "RTO 5 min" in section(text, "methods")
     assert (verdicts(table)["Host cluster"], verdicts(table)["Availability group"]) == (
         "At risk",
         "Chosen",
@@ -285,4 +286,5 @@ def test_an_exception_for_both_layers_is_stated_once():
 def test_a_backup_at_the_lost_site_is_not_offered_for_a_disaster(language, words):
     alone = parse(CLUSTER + SQL % "").design
     assert "復元が必要になる" not in report(recommended(alone, AS_OF), "ja")
-    assert words in report(recommended(designed("reference-design-2022"), AS_OF), language)
+    without_copy = advise(designed("reference-design-2022"), AS_OF)
+    assert words in report(without_copy, language)

@@ -67,7 +67,7 @@ def test_what_no_answer_would_change_is_named_with_its_reason() -> None:
     assert question in told["Questions to answer"]
     needless = told["Questions that need no answer"]
     assert counted(advice, "en").partition(",")[0] in needless
-    (line,) = (line for line in needless.splitlines() if "is cut off (LOGISTICS)" in line)
+    (line,) = (line for line in needless.splitlines() if "WAN link failure (LOGISTICS)" in line)
     assert line.startswith("- No answer would change: ")
     assert "Quorum witness" in line
     # VMM decides whether Site Recovery can protect a host that is a domain controller.

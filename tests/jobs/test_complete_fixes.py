@@ -242,7 +242,7 @@ def test_change_notification_does_not_make_the_directory_synchronous():
 
 @pytest.mark.sweep
 def test_a_fix_that_is_not_shown_to_work_never_wins_by_cost():
-    needs = {"survive": {"site": True}, "disaster": {"outage": "5 d", "loss": "2 d"}}
+    needs = {"survive": {"site": True}, "disaster": {"outage": "36 h", "loss": "2 d"}}
     design = design_of([MAIN], [system("Archive", "other", 2, 8, 1200, **needs)])
     assert after(design, first_decision(assess(design))[0].id, "cure").status == "met"
 

@@ -43,7 +43,8 @@ def parts_of(design):
 
 
 def uses_third_place(design):
-    return any(THIRD_PLACE in (part.place, part.to) for part in parts_of(design))
+    parts = (part for part in parts_of(design) if part.kind != "backup")  # that may be a cloud
+    return any(THIRD_PLACE in (part.place, part.to) for part in parts)
 
 
 @pytest.mark.sweep

@@ -104,8 +104,8 @@ def test_an_exception_needs_its_circumstance(site, workload, topic, expected):
 @pytest.mark.sweep
 def test_a_user_who_allows_two_layers_is_not_advised_against_them():
     allowed = design(ARRAY, FCI, top="house_rules: {combined_clustering: allow}")
-    assert "**The host cluster alone" not in report(assess(allowed))
-    assert "**The host cluster alone" in report(assess(design(ARRAY, FCI)))
+    assert "Recommended: The host cluster alone" not in report(assess(allowed))
+    assert "Recommended: The host cluster alone" in report(assess(design(ARRAY, FCI)))
 
 
 @pytest.mark.sweep
@@ -121,7 +121,11 @@ def test_a_replica_does_not_replace_the_offsite_backup():
         "offsite: {backup: no}", f"{APP}, disaster: {{outage: 4 h}}", second="host_count: 1"
     )
     (decision,) = listed(copied, "site-loss")
-    assert [choice["id"] for choice in decision["choices"]] == ["copy-backup", "keep-local"]
+    assert [choice["id"] for choice in decision["choices"]] == [
+        "copy-backup",
+        "keep-local",
+        "use-existing",
+    ]
     assert "lost for good" not in str(decision)
 
 
@@ -144,7 +148,7 @@ def test_a_guest_cluster_that_a_dependant_needs_is_kept():
     web = f"product: web-server, {SIZE}, depends_on: A, tolerated: {{outage: 2 min}}"
     (decision,) = listed(design(ARRAY, FCI, web), LAYERS)
     assert decision["choices"][0]["id"] == "two-layers"
-    assert decision["reason"].startswith("Otherwise B")
+    assert decision["reason"].startswith("A requirement of B")
 
 
 @pytest.mark.sweep

@@ -83,7 +83,7 @@ def test_a_new_name_after_signing_is_not_told_as_a_changed_answer():
 def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeypatch):
     design = taken(parse(TWO_SITES).design, HOSTS, "one-host")
     with monkeypatch.context() as patched:
-        patched.delattr("knowledge.briefing.decisions.decisions_on_refusals_and_misses")
+        patched.delattr("knowledge.briefing.decisions.listed_refusals_and_misses")
         renamed = renamed_on_page(design, "locations", "York", "Hull")
     assert about(renamed, HOSTS).is_made
 

@@ -80,6 +80,8 @@ def test_no_fix_dissolves_an_existing_cluster(exists):
 
 def replicated(loss, round_trip, product=AD):
     needs = {"instances": 2, "disaster": {"outage": "2 h", "loss": loss}}
+    if loss == "2 min":  # left open, change notification would be proposed and meet this
+        needs["directory"] = {"change_notification": "no"}
     link = LINK | {"round_trip": round_trip}
     return design_of([MAIN, DR], [system("Core", product, 2, 4, 60, **needs)], [link])
 

@@ -22,6 +22,7 @@ from knowledge.reasoning.engine import reasoner as reasoner_module
 from knowledge.reasoning.engine.reasoner import Reasoner
 from knowledge.reasoning.rule_base import reasoners_by_stage
 from knowledge.rules import Need, Rule, Stage, one_of, subject, unlike
+from knowledge.search.proposals.variants import stated_design
 from screens.session.design_edits import WHOLE, Place, todays_answers_at
 from tests.support.random_designs import random_design
 from tests.support.random_rules import GUIDANCE
@@ -256,7 +257,7 @@ def test_two_sessions_in_turn_share_nothing() -> None:
     assert ONES in plain(markdown(one))
     assert OTHERS not in plain(markdown(one))
     assert ONES not in plain(markdown(other))
-    assert other.session_state["advice"].design == theirs
+    assert stated_design(other.session_state["advice"]) == theirs
     answer(other, key("en", "product", "workload", second), "print-server")
     assert todays_answers_at(design_of(one), Place("workload", (first,)))["product"] == "sql-server"
     assert todays_answers_at(design_of(one), WHOLE)["customer"] == ONES

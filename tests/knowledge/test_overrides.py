@@ -139,7 +139,7 @@ def test_what_was_signed_is_the_ground_where_nobody_noted_one() -> None:
 @pytest.mark.sweep
 def test_a_ground_noted_by_hand_may_hold_any_words() -> None:
     advice = advise(taken(FCI, "Main", "csv_file_system", "refs", verdict="<b>poor"), AS_OF)
-    assert "its verdict was “&lt;b&gt;poor”" in in_one(advice, "en")
+    assert "its result was “&lt;b&gt;poor”" in in_one(advice, "en")
 
 
 def test_a_workload_with_an_override_is_no_longer_like_its_twin() -> None:

@@ -140,5 +140,5 @@ workloads: [{name: App, site: Main, product: other, stateful: yes}]
     document = in_one(advise(design, DATE), "en")
     assert "New critical findings: " in changes(design)
     assert "**Critical**" in document
-    assert "its verdict was “recommended”" in document
-    assert "although its verdict" not in document
+    assert "its result was “recommended”" in document
+    assert "although its result" not in document

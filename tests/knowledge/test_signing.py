@@ -14,7 +14,7 @@ from knowledge.search.comparison.signing import (
     changes_since_signing,
     signed,
 )
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import recommended, taken
 from knowledge.text.search.since_signed import change_tables_by_cause
 from tests.support.example_advice import changed, designed
 from tests.support.random_designs import random_design
@@ -39,7 +39,7 @@ def test_a_version_is_kept_whole_in_the_file() -> None:
     assert replace(design, signed=()) == REFERENCE
     assert parse(write(design)).design == design
     (version,) = design.signed
-    assert parse(version.design).design == REFERENCE
+    assert parse(version.design).design == taken(recommended(REFERENCE, version.date).design)
     assert dict(version.advised)["host_storage/site:Okayama"] == "fc-san suitable"
 
 

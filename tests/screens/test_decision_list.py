@@ -1,5 +1,7 @@
 """The result screen lists the decisions of page one."""
 
+import re
+
 import pytest
 
 from documents.report import report
@@ -25,13 +27,14 @@ workloads: [{name: Orders, site: "*Plant*", product: other, processors: 4, memor
 def test_the_screen_and_the_rationale_have_the_same_numbered_decisions(language):
     at = opened(language, parse(DESIGN).design, "overview", answers=False)
     shown = markdown(at.button(key="open-decisions").click().run())
-    head = [phrase(f"front_page.column.{key}", language) for key in ("question", "advice")]
+    head = [phrase(f"deciding.column.{key}", language) for key in ("decision", "option")]
     printed = rows(report(at.session_state["advice"], language), *head)
     assert any("*Plant*" in row[head[0]] for row in printed)
     assert "*Plant*" not in shown
-    for number, row in enumerate(printed, 1):
-        assert f"**{number}. {row[head[0]]}**" in plain(shown)
-        assert to_polite_japanese(first_sentence(row[head[1]], language)) in plain(shown)
+    for row in printed:
+        assert f"**{row[head[0]]}**" in plain(shown)
+        option = re.sub("^(Recommended|推奨): ", "", row[head[1]])
+        assert to_polite_japanese(first_sentence(option, language)) in plain(shown)
 
 
 def test_undo_takes_back_a_choice_with_its_record_and_keeping_all_accepts_no_miss():

@@ -16,7 +16,7 @@ from documents.illustrated import rationale_with_embedded_pictures
 from documents.report import engineer_notes
 from facts.design_file import parse
 from facts.question_bank import by_id
-from knowledge.reasoning.advisor import advise
+from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase, wording_catalogue
 from screens.common.file_buttons import project_file_stem
 from screens.session import undo
@@ -185,7 +185,7 @@ def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> N
     assert not [name for name in files if name.endswith((".json", ".sarif"))]
     at.session_state["files-more"] = True
     at.run()
-    advice = advise(design, str(design.answers["as_of"]))
+    advice = recommended(design, str(design.answers["as_of"]))
     notes = files.pop(f"Core-systems.engineer-notes.{language}.md")
     assert notes.decode("utf-8") == engineer_notes(advice, language)
     assert set(files) == {

@@ -121,6 +121,7 @@ ACCOUNT = in_stage(
     ),
     rule(
         "device_must_sign_its_share",
+        when(existing_witness_device=unlike("no")),  # a new one is ordered with signing
         then=About("witness", "usb-share").finding_if_taken("device-must-sign", WARNING),
         cites="smb-signing-required-from-2025",
     ),

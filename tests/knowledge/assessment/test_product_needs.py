@@ -175,7 +175,8 @@ def test_three_replicas_on_two_hosts_are_told_of_no_witness():
 @pytest.mark.sweep
 def test_standard_on_linux_is_told_of_the_configuration_only_replica_first():
     text = report(judged("linux-standard"), "en")
-    assert text.index("configuration-only replica") < text.index("Enterprise")
+    tables = text.partition("###")[2]  # the opening has only the result and its fix
+    assert tables.index("configuration-only replica") < tables.index("Enterprise")
 
 
 def test_the_bays_of_a_server_include_those_of_the_cache():

@@ -92,7 +92,7 @@ def test_added_exchange_servers_are_named_as_unlicensed():
     ]
     text = report(advice, "en")
     assert "The design adds 2 VMs (Exchange" in text
-    assert "that the design adds to Work are not included" in text
+    assert "added to Work are not included" in text
 
 
 @pytest.mark.parametrize(

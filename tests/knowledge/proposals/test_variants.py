@@ -42,9 +42,9 @@ def test_variants_and_their_order(case: Any) -> None:
     best = found[0].advice
     site = design.sites[0].name
     if "first" in case:
-        assert (
-            without_outside_devices(best.design.proposed.get(f"site:{site}", {})) == case["first"]
-        )
+        platform = without_outside_devices(best.design.proposed.get(f"site:{site}", {}))
+        platform.pop("offsite.new_store", None)
+        assert platform == case["first"]
     for decision, chosen in case.get("decisions", {}).items():
         topic, _, name = decision.partition(" of ")
         assert best.decision(topic, name or site).chosen == chosen

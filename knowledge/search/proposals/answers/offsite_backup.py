@@ -172,4 +172,14 @@ def place_for_backup_copy(advice: Advice, site: str) -> str:
         has_room = link_with_backup(blueprint, replicas, site, copy).line_needed <= link.mbps
     else:
         has_room = link_ownership(blueprint, link) is Ownership.NEW
+        has_room &= _are_related(advice, site, target) or has_new_store_and_second_site(
+            advice, site
+        )
     return SECOND_SITE if has_room else Area.THIRD.value
+
+
+def _are_related(advice: Advice, site: str, target: str) -> bool:
+    """Tell whether the design links two sites, or has the target for recoveries."""
+    design, ends = advice.design, frozenset((site, target))
+    links = {*blueprint_of(advice).links, *(frozenset(link.between) for link in design.links)}
+    return ends in links or design.site(target).answers.get("role") == "dr"
