@@ -8,12 +8,15 @@ from typing import NamedTuple
 
 from facts.sections.prices import Kind
 from knowledge.advice import Advice
+from knowledge.estate.assessment.answered_conditions import DENY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.prices import item_cost
+from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.blueprint.parts import THIRD_PLACE, PartKind
 from knowledge.search.changes import Point
 from knowledge.search.cures import firm_warnings
 from knowledge.search.weakening import requirement_key
@@ -54,6 +57,7 @@ class Flaws(NamedTuple):
     """Recoveries that are unknown for another reason than a missing size."""
     ending_releases: int
     discouraged: int
+    """Options that we advise against, and arbiters at a third location that is denied."""
 
 
 def flaws_of(advice: Advice) -> Flaws:
@@ -75,8 +79,19 @@ def flaws_of(advice: Advice) -> Flaws:
         missed=len({requirement_key(row) for row in rows if row.status.is_not_met_or_at_risk}),
         unproven=len(set(map(requirement_key, unproven))),
         ending_releases=sum(noted.id in _ENDING_SUPPORT for noted in firm_warnings(advice)),
-        discouraged=len(discouraged),
+        discouraged=len(discouraged) + _count_arbiters_at_denied_place(advice),
     )
+
+
+def _count_arbiters_at_denied_place(advice: Advice) -> int:
+    denying = {
+        site
+        for reply in advice.design.own_words.replies.values()
+        if (reply.topic, reply.choice) == (Proviso.THIRD_PLACE, DENY)
+        for site in reply.sites
+    }
+    parts = (own for own in assessment_of(advice).blueprint.infrastructure if own.site in denying)
+    return sum((part.kind, part.place) == (PartKind.ARBITER, THIRD_PLACE) for part in parts)
 
 
 def orders_less(advice: Advice, other: Advice) -> bool:

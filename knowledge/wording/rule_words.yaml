@@ -202,6 +202,7 @@ clause.controller_at_another_site.yes: {en: a domain controller runs at another 
 clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the system, ja: システムの代わりになるドメイン コントローラーが別のサイトにない}
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}
 clause.offsite_azure.no: {en: Azure Site Recovery may not be used, ja: Azure Site Recovery を利用できない}
+clause.existing_witness_device.no: {en: the device for the witness is ordered, ja: クォーラム監視用の機器を新規に調達する}
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
 clause.offsite_backup.no: {en: "no recovery target relies on an off-site backup", ja: "遠隔地バックアップを復旧目標の達成に使用しない"}
 clause.may_hold_iscsi_disks.yes: {en: guests of the site use iSCSI and no system says that it does, ja: サイトのゲスト OS が iSCSI を使用しているが該当するシステムが示されていない}

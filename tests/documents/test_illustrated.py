@@ -27,7 +27,8 @@ pytestmark = pytest.mark.skipif(
     not rendering.can_render_japanese_in_png(), reason="needs a Japanese font"
 )
 PNG = "data:image/png;base64,"
-SMALL = "schema: 1\nsites: [{name: 本社, host_release: 2025, host_count: 1}]\n"
+SMALL = "schema: 1\nsites:\n"
+SMALL += "- {name: 本社, host_release: 2025, host_count: 1, offsite: {backup: no}}\n"
 SMALL += "workloads: [{name: APP, site: 本社, product: other}]\n"
 
 

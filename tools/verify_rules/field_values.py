@@ -38,7 +38,6 @@ CALCULATED = (
     "existing.second_storage",
     "existing.guest_storage",
     "existing.load_balancers",
-    "existing.witness_device",
     "existing.replication",
     "existing.windows_licences",
     "existing.sql_licences",
