@@ -34,7 +34,7 @@ def test_two_decisions_are_answered_and_the_signed_file_gives_the_same_bytes(ope
     expect(opener).to_be_in_viewport()
     opener.click()
     listed = widget(page, "result-decisions")
-    listed.get_by_role("button", name="Choose…").first.click()
+    listed.get_by_role("button", name="Choose…").nth(1).click()
     widget(page, "offer-apply").get_by_role("button").click()
     expect(opener).to_contain_text("2 open")
     settle(page)
@@ -55,7 +55,7 @@ def test_two_decisions_are_answered_and_the_signed_file_gives_the_same_bytes(ope
     _, rationale = downloaded(page, "report", "en")
     made = rows(chapter(rationale.decode(), "Decisions made"), "Decided")
     assert [(row["Decided"], row["Remark"]) for row in made] == [
-        ("Keep a copy of the backups away from the site.", "–"),
+        ("Use an existing off-site backup.", "–"),
         ("No database availability group.", REMARK),
     ]
     expect(widget(page, "document")).to_contain_text(BACKGROUND)
