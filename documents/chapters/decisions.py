@@ -31,7 +31,7 @@ def option_cells(context: Context, decision: DecisionText, text: ChoiceText) -> 
         f"*{context.text('deciding.in-design')}*" if text.choice.is_current else escape(text.order)
     )
     consequence = context.join_sentences([reason, escape(text.consequence)])
-    return [label, consequence or "–", order or "–"]
+    return [label, consequence or "–", order or context.text("deciding.order.open")]
 
 
 def _cited_reason(context: Context, text: ChoiceText) -> str:

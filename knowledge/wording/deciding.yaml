@@ -79,6 +79,7 @@ column.consequence: {en: "Consequence", ja: "影響"}
 column.order: {en: "Change to the order", ja: "調達品の増減"}
 column.confirm: {en: "To confirm", ja: "確認する内容"}
 order.labelled: {en: "Change to the order: {order}.", ja: "調達品の増減: {order}。"}
+order.open: {en: not calculated, ja: 未算出}
 order.same: {en: "none", ja: "なし"}
 order.details: {en: "details only", ja: "細部のみ"}
 order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}

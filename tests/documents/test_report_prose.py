@@ -164,7 +164,8 @@ def test_equal_results_share_a_row_with_the_strictest_limit_and_a_miss_keeps_its
         "The other 25 VMs": "6 min (10 min)",
     }
     own = {
-        row["Targets of"]: row["If a host fails"] for row in rows(report(advice, "en"), "Targets of")
+        row["Targets of"]: row["If a host fails"]
+        for row in rows(report(advice, "en"), "Targets of")
     }
     assert all(own[f"W{number}"].startswith(f"{number} min /") for number in range(10, 35))
 

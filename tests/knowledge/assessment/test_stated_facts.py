@@ -199,7 +199,9 @@ def test_backups_avoid_a_link_that_is_too_slow(mbps, is_short):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("language", "words"), [("en", "over this WAN link"), ("ja", "この回線では")])
+@pytest.mark.parametrize(
+    ("language", "words"), [("en", "over this WAN link"), ("ja", "この回線では")]
+)
 def test_the_speed_of_a_line_without_copies_is_named_as_unused(language, words):
     local = {f"wishes: {{{REPLICA}}}, disaster:": "survive: {site: no}, tolerated:"}
     assert words in report(judged(RUNNING, local), language)

@@ -58,7 +58,11 @@ def site_rows(advice, name):
 @pytest.mark.parametrize(
     ("language", "values", "task"),
     [
-        ("en", "from 50 to 200 Mbps", "Upgrade the WAN link between 仙台 and 札幌 from 50 to 200 Mbps."),
+        (
+            "en",
+            "from 50 to 200 Mbps",
+            "Upgrade the WAN link between 仙台 and 札幌 from 50 to 200 Mbps.",
+        ),
         (
             "ja",
             "50 Mbps から 200 Mbps に",

@@ -126,7 +126,8 @@ def test_stated_hosts_get_an_availability_group_only_if_planned_and_open(site, s
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    ("language", "sentence"), [("en", "against our advice"), ("ja", "を採用するが、本書では推奨しない")]
+    ("language", "sentence"),
+    [("en", "against our advice"), ("ja", "を採用するが、本書では推奨しない")],
 )
 def test_the_drawback_follows_the_status_and_stands_among_the_risks(language, sentence):
     result = assessed({"A": {"wishes": {"placement": "pinned"}}, "APP": {}})
