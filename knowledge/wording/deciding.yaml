@@ -2,6 +2,8 @@
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
 way-out: {en: "{way}.", ja: "{way}。"}
+title.too-few-hosts: {en: "Too few hosts at {whom}", ja: "{whom}のホスト台数の不足"}
+title.support: {en: "Vendor support for {whom}", ja: "{whom}のサポート要件への対応"}
 missed.not-met: {en: "Not met for {whom}: {what}", ja: "{whom}: {what}が未達"}
 missed.at-risk: {en: "At risk for {whom}: {what}", ja: "{whom}: {what}に未達のおそれ"}
 missed.unknown: {en: "Not known for {whom}: {what}", ja: "{whom}: {what}を判定不可"}

@@ -48,3 +48,9 @@ def test_every_item_and_required_failure_has_a_name():
     keys = {f"deciding.item.{kind}" for kind in Kind if kind not in MINOR_KINDS}
     keys |= {f"briefing.failure.{own}" for own in Incident if own.event != "normal-operation"}
     assert keys <= set(wording_catalogue())
+
+
+@pytest.mark.sweep
+def test_a_decision_on_support_is_named_by_its_cause():
+    first, *_ = assess(released("too-few-hosts")).to_dict()["customer_decisions"]
+    assert first["question"].startswith("Too few hosts at ")

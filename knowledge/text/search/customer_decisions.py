@@ -20,7 +20,7 @@ from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.load import unordered_backup_bandwidths
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
-from knowledge.estate.assessment.model import TIMES, Row
+from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
 from knowledge.search.lasting_results import cached_across_keeping
@@ -131,12 +131,22 @@ def decision_subject(advice: Advice, decision: kinds.Decision, language: str) ->
         what = risk_title(advice, decision.fault.findings, language)
         return words.decision_phrase("subject", what=what, whom=whom)
     if isinstance(decision, kinds.Missed):
-        return _missed_requirements_clause(words, decision.named)
+        return _subject_of_miss(words, decision)
     subject = phrase(f"trades.{decision.topic}", language)
     if not (names := decision.sites or decision.workloads):
         return subject
     whom = words.name_subjects(names, "site" if decision.sites else "workload")
     return words.decision_phrase("subject", what=subject, whom=whom)
+
+
+def _subject_of_miss(words: _DecisionWriter, decision: kinds.Missed) -> str:
+    rows = [row for remedy in decision.named for row in remedy.rows]
+    reasons = {row.reason for row in rows}
+    keys = [f"title.{reason}" for reason in reasons if len(reasons) == 1]
+    if all(row.measure is Measure.SUPPORT for row in rows):
+        keys.append("title.support")
+    title = words.first_existing_decision_phrase(*keys, whom=words.name_subjects_of_rows(rows))
+    return title or _missed_requirements_clause(words, decision.named)
 
 
 def open_decision_lines(advice: Advice, language: str) -> list[str]:
