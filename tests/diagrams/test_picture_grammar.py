@@ -354,7 +354,8 @@ def test_the_clusters_of_a_site_share_one_line_one_speed_and_one_loss():
     assert {
         card.speed for card in picture.topology.cards.values() if card.link_end_name == "Main"
     } == {"25 GbE"}
-    assert words(canvas, "loss")[1].startswith("If the whole site (2 clusters) is lost")
+    whole = "If the whole site (2 clusters) is lost"
+    assert sum(line.startswith(whole) for line in words(canvas, "loss")) == 1
 
 
 def test_the_loss_of_a_site_counts_those_elsewhere_that_wait_for_it():
