@@ -303,3 +303,10 @@ def test_the_larger_servers_of_a_signed_choice_go_with_it():
     design = released("thirteen-vms")
     two = signed_copy(taken(design, "small-pool", "two-hosts"))
     assert order(taken(two, "small-pool", "one-spare")) == order(design)
+
+
+@pytest.mark.sweep
+def test_a_recovery_pool_that_was_kept_in_1_7_stays():
+    kept = released("kept-recovery-pool")
+    blueprints = (assess(own).assessment.blueprint for own in (kept, undecided(kept)))
+    assert [own.clusters_at("Far")[0].storage.kind for own in blueprints] == ["s2d", "iscsi"]

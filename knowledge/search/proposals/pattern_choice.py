@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from facts.answers import site_answers
 from facts.design import Design, Entity
 from facts.question_bank import Value
+from facts.sections.own_words import topic_of_id
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -67,6 +68,9 @@ def pattern_specified_at_sending_site(design: Design, site: Entity) -> DesignPat
 
     A recovery site follows that storage whether it is proposed or specified.
     """
+    replies = design.own_words.replies.items()
+    if any(topic_of_id(key) == "small-pool" and not reply.topic for key, reply in replies):
+        return None  # a pool was kept in 1.7, whose recovery sites followed no other site
     senders = {workload.answers.get("site") for workload in design.workloads_copied_to(site.name)}
     if len(senders) != 1 or None in senders or preferred_storage_or_platform(site):
         return None
