@@ -202,6 +202,8 @@ clause.controller_at_another_site.yes: {en: a domain controller runs at another 
 clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the system, ja: システムの代わりになるドメイン コントローラーが別のサイトにない}
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}
 clause.offsite_azure.no: {en: Azure Site Recovery may not be used, ja: Azure Site Recovery を利用できない}
+clause.existing_witness_device.yes: {en: the device for the witness exists, ja: クォーラム監視用の機器が既設である}
+clause.existing_witness_device.not-stated: {en: nothing is said of a device for the witness, ja: クォーラム監視用の機器の有無が未指定である}
 clause.existing_witness_device.no: {en: the device for the witness is ordered, ja: クォーラム監視用の機器を新規に調達する}
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
 clause.offsite_backup.no: {en: "no recovery target relies on an off-site backup", ja: "遠隔地バックアップを復旧目標の達成に使用しない"}

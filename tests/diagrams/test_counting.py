@@ -27,7 +27,7 @@ def test_vms_without_a_system_are_counted_as_vms():
     workloads = imported("app", 12), imported("web", 5)
     picture = pictured(*workloads)
     assert words(picture.canvas(), "title") == ["Tokyo runs 17 VMs on 4 hosts"]
-    assert words(picture.canvas(), "loss") == ["If this site is lost\u200217 VMs stay down"]
+    assert words(picture.canvas(), "loss") == ["If this site is lost\u200217 VMs need a restore"]
     assert "VM 17 台を稼働" in str(pictured(*workloads, language="ja").headline.label)
     check(picture.assessment)
 

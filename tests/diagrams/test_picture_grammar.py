@@ -125,8 +125,9 @@ def test_a_site_whose_loss_stops_others_says_so():
     hosts = sum(cluster.hosts for cluster in picture.briefing.blueprint.clusters.values())
     assert words(canvas, "title") == [f"{hosts} hosts at 2 sites run 2 systems"]
     assert words(canvas, "loss") == [
-        "If this site is lost\u20022 systems stay down, 1 at another site included",
-        "If this site is lost\u20021 system stays down",
+        "If this site is lost\u20021 system needs a restore, 1 system stays down",
+        "1 at another site included",
+        "If this site is lost\u20021 system needs a restore",
     ]
     assert names(canvas, "mark") == ["needs-site"]
     assert "Needs Main" in words(canvas, "legend")
@@ -164,7 +165,9 @@ def test_azure_takes_over_what_is_copied_and_nothing_else():
     assert names(picture.canvas(), "chip") == ["active", "off", "active"]
     lost = after(picture, "site")
     assert names(lost, "chip") == ["lost", "active", "lost"]
-    assert words(lost, "title") == ["If Chicago is lost: 1 system recovers, 1 system stays down"]
+    assert words(lost, "title") == [
+        "If Chicago is lost: 1 system recovers, 1 system needs a restore"
+    ]
     assert words(lost, "copy") == ["Site Recovery", "interrupted"]
 
 

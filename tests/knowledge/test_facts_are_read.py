@@ -142,4 +142,5 @@ def test_no_fact_is_passed_over(seed):
 def test_an_owned_part_is_named_as_unused_only_if_owning_it_changes_nothing(base, part):
     before, point = sound_advice(*base), Point("site", ("Main",), f"existing.{part}")
     owned, new = (changed(before, point, value) for value in ("yes", "no"))
-    assert is_named_as_unused(owned, point) != is_read(new, owned, point)
+    first, second = (replace(blueprint_of(advice), entities={}) for advice in (new, owned))
+    assert is_named_as_unused(owned, point) == (first == second)
