@@ -153,7 +153,7 @@ class Replication:
                 yield {
                     "Machine": scope.vm_name_or_placeholder(vm),
                     "Server": servers[
-                        self._host_numbers(copy.target)[vm] - 1 if servers[1:] else 0
+                        self._host_numbers(copy.target)[vm] - 1 if len(servers) > 1 else 0
                     ],
                     "Port": port,
                     "Authentication": method,

@@ -109,7 +109,9 @@ class _Runbook:
             if is_failover:
                 row.append(self._sections_for(recoveries[name]))
             alike.setdefault(tuple(row), []).append(name)
-        columns = ["stage", "system", "way", "outage", "loss", *["section"] * is_failover]
+        columns = ["stage", "system", "way", "outage", "loss"]
+        if is_failover:
+            columns.append("section")
         rows = [
             [stage, self.context.escape_and_join_names(systems), *cells]
             for (stage, *cells), systems in alike.items()

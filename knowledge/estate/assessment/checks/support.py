@@ -408,9 +408,11 @@ def _azure_change_rate_faults(workload: Workload) -> Iterator[_Fault]:
     changed_gb: float | None = copy.changed_gb
     if changed_gb is None:
         largest_gb = max(vm.size.least_disk_gb for vm in workload.machines)
-        changed_gb = largest_gb * (copy.changed_percent or 0) / 100
+        percent = copy.changed_percent or 0
+        changed_gb = largest_gb * percent / 100
     limit = figure(_CHURN, "megabytes")
-    allowed_gb = figure(_CHURN, "daily_gb") * (copy.busy_hours or 24) / 24
+    busy_hours = copy.busy_hours or 24
+    allowed_gb = figure(_CHURN, "daily_gb") * busy_hours / 24
     if changed_gb > allowed_gb:
         rate = ceil(limit * changed_gb / allowed_gb)
         yield _limit_exceeded_fault(
