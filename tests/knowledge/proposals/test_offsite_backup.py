@@ -177,7 +177,7 @@ def test_the_one_id_of_1_7_answers_a_new_and_an_existing_site(choice):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("stem", ["raised-link", "new-link", "restored-existing"])
+@pytest.mark.parametrize("stem", ["raised-link", "new-link", "restored-existing", "log-shipping"])
 def test_links_and_storage_that_were_signed_in_1_7_stay_ordered(stem):
     design = released(f"signed-{stem}")
     result = assess(design)

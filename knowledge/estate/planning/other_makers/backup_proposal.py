@@ -12,7 +12,9 @@ from math import ceil
 from facts.answers import BLANKS, Answer
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN
+from facts.sections.prices import Kind
 from facts.tiers import BACK_TO, tier_of_workload
+from facts.versions.accepted_upgrades import signed_quantity
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.backup import (
     DAY_S,
@@ -139,7 +141,9 @@ def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[
     backups = {}
     for site, names in blueprint.workloads_by_site.items():
         here = [blueprint.workloads[name] for name in sorted(names)]
-        logs = {own.name: log for own in here if (log := _scheduled_log_backup(blueprint, own))}
+        logs = {
+            own.name: log for own in here if (log := _scheduled_log_backup(blueprint, own, advice))
+        }
         shared = tuple(own.name for own in here if _backs_up_shared_data(advice, own))
         if logs or shared:
             backups[site] = replace(
@@ -148,7 +152,9 @@ def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[
     return backups
 
 
-def _scheduled_log_backup(blueprint: Blueprint, workload: Workload) -> LogBackup | None:
+def _scheduled_log_backup(
+    blueprint: Blueprint, workload: Workload, advice: Advice
+) -> LogBackup | None:
     """Return the log backups that are specified, or that new log shipping makes."""
     answer = blueprint.entities[workload.name].answers.get(LOG_INTERVAL, BLANKS[0])
     if answer not in BLANKS and has_trait(workload.product, Trait.TRANSACTION_LOG):
@@ -156,7 +162,9 @@ def _scheduled_log_backup(blueprint: Blueprint, workload: Workload) -> LogBackup
         return LogBackup(minutes and minutes * MINUTE_S)
     shipping, copy = workload.log_shipping, workload.copy
     if shipping and shipping.origin is Origin.PROPOSED and copy and copy.certain:
-        return LogBackup(shipping.interval_s, is_proposed=True)
+        # A repository that was signed with 1.7 has no room for these logs, and keeps its size.
+        is_signed = signed_quantity(advice.design, Kind.BACKUP_STORE, workload.site)
+        return None if is_signed else LogBackup(shipping.interval_s, is_proposed=True)
     return None
 
 
