@@ -1,4 +1,4 @@
-"""Links, off-site storage and load balancers that an earlier release ordered, once signed.
+"""The faster links that an earlier release ordered, once signed.
 
 Releases 1.6 and 1.7 ordered a faster link without storing its speed; only the signature shows it.
 """
@@ -11,15 +11,15 @@ from facts.design import Design
 from facts.sections.own_words import ACCEPTED, topic_of_id
 from facts.sections.prices import Kind
 from facts.sections.signatures import Signature
+from facts.versions.earlier_defaults import quantity_in_earlier_order, was_signed_before_1_8
 from facts.versions.signed_versions import design_stored_in_signature, site_as_last_signed
 
 _SPEED = "replica_mbps"
-_PORT_SPEEDS = ("", "1g", "10g", "25g")
 
 
 def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     """Tell whether the signed order replaces a link, and nobody has changed its speed since."""
-    if not any(signed_quantity(design, Kind.LINE, end) for end in (site, other)):
+    if not any(quantity_in_earlier_order(design, Kind.LINE, end) for end in (site, other)):
         return False
     signature = design.signed[-1]
     signed = design_stored_in_signature(signature)
@@ -36,30 +36,6 @@ def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     )
     is_same = was.answers.get(_SPEED) == now.answers.get(_SPEED) and _SPEED not in now.today
     return is_same and (was_too_slow or (was_raised_for_backup and was_signed_before_1_8(design)))
-
-
-def was_signed_before_1_8(design: Design) -> bool:
-    """Tell whether an order of release 1.7 or earlier is among the signed versions."""
-    return any(signature.ordered and not signature.concluded for signature in design.signed)
-
-
-def signed_quantity(design: Design, kind: Kind, site: str, of: str = "") -> int:
-    """Return how much of an item without a model is signed for a site, if 1.7 or older began it."""
-    if not was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
-        return 0
-    count = dict(design.signed[-1].ordered).get(f"{kind}/{of}/ {signed.name}", "").partition(" ")[0]
-    return int(count) if count.isdecimal() else 0
-
-
-def signed_switch_ports(design: Design) -> dict[str, dict[str, int]]:
-    """Return the signed Ethernet ports by site and speed, if 1.7 or older began the order."""
-    return {
-        site.name: {
-            speed: signed_quantity(design, Kind.SWITCH_PORT, site.name, speed)
-            for speed in _PORT_SPEEDS
-        }
-        for site in design.sites
-    }
 
 
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:

@@ -10,7 +10,6 @@ from facts.design_file import parse
 from facts.sections.signatures import Signature
 from facts.versions.design_migration import recover_design_from_other_version
 
-_SHARE = "witness.share"
 _DESIGNS: WeakKeyDictionary[Signature, Design | None] = WeakKeyDictionary()
 """Every trial of a search asks for the signed design, and a large one is slow to parse."""
 
@@ -29,26 +28,9 @@ def design_stored_in_signature(signature: Signature) -> Design | None:
 def _read_signed_design(signature: Signature) -> Design | None:
     design = parse(signature.design).design
     if design is not None:
-        sites = (_without_unordered_nas(site, signature) for site in design.sites)
-        return replace(design, sites=tuple(sites))
+        return design
     result = recover_design_from_other_version(signature.design)
     return result.design if result else None
-
-
-def _without_unordered_nas(site: Entity, signature: Signature) -> Entity:
-    """Drop a proposed witness NAS for which a server was signed, as 1.7 did without a cluster."""
-    ordered = dict(signature.ordered)
-    proposed = dict(signature.proposed).get(f"site:{site.name}", "").split()
-    if (
-        _SHARE in proposed
-        and site.answers.get("existing.witness_device") == "no"
-        and f"small-server// {site.name}" in ordered
-        and f"witness-nas// {site.name}" not in ordered
-    ):
-        return replace(
-            site, answers={key: own for key, own in site.answers.items() if key != _SHARE}
-        )
-    return site
 
 
 def site_as_last_signed(design: Design, name: str) -> Entity | None:

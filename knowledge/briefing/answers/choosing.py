@@ -13,6 +13,7 @@ from facts.sections.own_words import (
     shorten_to_reply_subject,
     topic_of_id,
 )
+from facts.versions.earlier_defaults import SHARED_SWITCH
 from facts.versions.recorded_choices import (
     Owner,
     owners_by_address,
@@ -44,7 +45,6 @@ from knowledge.search.proposals.decided.holding import (
     as_held_answers,
     proposals_of,
 )
-from knowledge.search.proposals.one_host import SHARED_SWITCH
 from knowledge.search.proposals.variants import recommended, stated_design
 from knowledge.search.trials import is_small_design
 from knowledge.tables.choices import trades_by_topic

@@ -12,6 +12,7 @@ from facts.cluster_plan import (
     format_cluster_plan,
     parse_cluster_plan,
 )
+from facts.versions.earlier_defaults import SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.choices.declared_changes import declared_changes, is_stated
 from knowledge.briefing.choices.recommendations import recommendation_for, requirements_at_stake
@@ -27,7 +28,6 @@ from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 from knowledge.search.changes import Point, answer_at
 from knowledge.search.proposals.answers.offsite_backup import (
     COPY_BACKUP,
-    SITE_LOSS,
     place_for_backup_copy,
 )
 from knowledge.tables.choices import TradeEntry, trades_by_topic

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from math import inf
 
+from facts.versions.earlier_defaults import KEEP_LOCAL, SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
@@ -35,8 +36,6 @@ from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, O
 from knowledge.search.changes import Point
 from knowledge.search.proposals.answers.offsite_backup import (
     COPY_BACKUP,
-    KEEP_LOCAL,
-    SITE_LOSS,
     has_new_store_and_second_site,
 )
 from knowledge.search.proposals.candidates import is_recovery_site, is_small_site

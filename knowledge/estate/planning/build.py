@@ -14,7 +14,7 @@ from facts.dependencies import resolve_dependencies
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
-from facts.versions.accepted_upgrades import signed_quantity, signed_switch_ports
+from facts.versions.earlier_defaults import quantity_in_earlier_order, switch_ports_in_earlier_order
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, built_choice_for_decision
@@ -189,8 +189,10 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         discouraged_wishes=discouraged,
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
-        signed_link_mbps={site: signed_quantity(design, Kind.LINE, site) for site in order},
-        signed_switch_ports=signed_switch_ports(design),
+        signed_link_mbps={
+            site: quantity_in_earlier_order(design, Kind.LINE, site) for site in order
+        },
+        signed_switch_ports=switch_ports_in_earlier_order(design),
         planned=planned_changes(design, order),
         guests_out_of_support=_workloads_with_guests_out_of_support(advice),
     )

@@ -12,7 +12,7 @@ from facts.design import Design
 from facts.kinds.copy_kinds import CopyTrait
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
-from facts.versions.accepted_upgrades import signed_quantity
+from facts.versions.earlier_defaults import quantity_in_earlier_order
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
@@ -104,7 +104,7 @@ def _load_balancer_parts(
             name for name in names if needs_balancer_at(blueprint, blueprint.workloads[name], site)
         )
     )
-    if not farms and signed_quantity(design, Kind.LOAD_BALANCER, site):
+    if not farms and quantity_in_earlier_order(design, Kind.LOAD_BALANCER, site):
         farms = tuple(sorted(name for name in names if needs_balancer(blueprint.workloads[name])))
     if not farms:
         return

@@ -115,6 +115,12 @@ def ownership_from_answer(answer: Answer, otherwise: Ownership) -> Ownership:
     return states.get(str(answer.value), otherwise)
 
 
+def backup_ownership(answers: Mapping[str, Answer]) -> Ownership:
+    """Return whether a site's backup exists; unless that is specified, it does if the site does."""
+    of_site = ownership_from_answer(answers["standing"], Ownership.NEW)
+    return ownership_from_answer(answers["existing.backup"], of_site)
+
+
 def _parts_owned_by_site_in_operation(
     answers: Mapping[str, Answer], planned: Collection[str], *, assured: bool
 ) -> set[str]:

@@ -30,7 +30,6 @@ from knowledge.search.proposals.candidates import (
     is_small_site,
     one_host_pattern,
     pattern_named,
-    site_would_get_pattern,
     with_common_proposals,
 )
 from knowledge.search.proposals.open_points import (
@@ -38,6 +37,7 @@ from knowledge.search.proposals.open_points import (
     is_open_to_proposal,
     storage_is_open,
 )
+from knowledge.search.proposals.pattern_choice import site_would_get_pattern
 from knowledge.search.proposals.ranking import (
     NEEDS,
     ranking_measures,

@@ -41,9 +41,11 @@ from knowledge.search.proposals.pattern_choice import (
     ONE_HOST,
     answers_allow_pattern,
     choose_pattern_for_site,
+    hosts_for_site_without_pattern,
     pattern_specified_at_sending_site,
     preferences_allow_two_hosts,
     preferred_storage_or_platform,
+    site_would_get_pattern,
 )
 from knowledge.search.proposals.pattern_choice import STANDALONE as STANDALONE
 from knowledge.search.proposals.workload_needs import (
@@ -169,11 +171,6 @@ def candidates_for_patterns_suiting_sites(
             yield Candidate(
                 pattern, built, _recovery_sites_to_try_standalone(design), branch_site_names(design)
             )
-
-
-def site_would_get_pattern(site: Entity, pattern: DesignPattern) -> bool:
-    """Tell whether a site gets this pattern when the pattern is tried."""
-    return choose_pattern_for_site(site, pattern) == pattern
 
 
 def pattern_of_site(design: Design, site: Entity) -> DesignPattern | None:
@@ -396,6 +393,8 @@ def _with_pattern_at_open_sites(
             proposed[f"site:{site.name}"] = _pattern_answers_for_site(design, site, built)
             if built.id == ONE_HOST:
                 proposed |= propose_copies_at_head_office(design, site)
+        else:
+            proposed[f"site:{site.name}"] = hosts_for_site_without_pattern(design, site)
     return with_proposed_answers(design, proposed)
 
 

@@ -20,7 +20,7 @@ from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import Value
 from facts.releases import HOST_RELEASES
-from facts.versions.accepted_upgrades import was_signed_before_1_8
+from facts.versions.earlier_defaults import was_signed_before_1_8
 from knowledge.advice import Advice
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE

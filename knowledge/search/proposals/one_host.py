@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from facts.design import Design, Entity
 from facts.question_bank import by_id
-from facts.sections.own_words import topic_of_id
+from facts.versions.earlier_defaults import keeps_idle_host
 from facts.versions.signed_versions import binding_signed_site
 from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.offsite import NEW_HOST_TIME
@@ -36,8 +36,6 @@ from knowledge.search.trials import worse_than
 
 REPLACEMENT_HOST = "replacement-host"
 """The condition of the one-host variant: a replacement host can be obtained in time."""
-SHARED_SWITCH = "single-switch"
-"""The topic of the decision on a switch that several hosts share. A reply keeps those hosts."""
 _HOSTS = "host_count"
 
 
@@ -79,7 +77,7 @@ def advice_without_idle_hosts(
         sites = attempts.pop(0)
         single = {f"site:{site}": {_HOSTS: 1} for site in sites}
         leaner = replace(candidate, design=with_proposed_answers(candidate.design, single))
-        if _worsens_nothing(advice, trial := complete(leaner)):
+        if _keeps_copies_and_results(advice, trial := complete(leaner)):
             candidate, advice = leaner, trial
         elif len(sites) > 1:
             attempts += ([site] for site in sites)
@@ -95,11 +93,7 @@ def _may_drop_second_host(design: Design, site: Entity) -> bool:
     ):
         return False
     signed = binding_signed_site(design, site.name)
-    is_switch_decided = any(
-        topic_of_id(key) == SHARED_SWITCH and (not reply.sites or site.name in reply.sites)
-        for key, reply in design.own_words.replies.items()
-    )
-    return signed.answers.get(_HOSTS) == 1 if signed else not is_switch_decided
+    return signed.answers.get(_HOSTS) == 1 if signed else not keeps_idle_host(design, site.name)
 
 
 def _uses_second_host(blueprint: Blueprint, site: str) -> bool:
@@ -129,7 +123,7 @@ def _relies_on_second_host(workload: Workload) -> bool:
     return Event.HOST in events and not (is_in_azure or workload.product == CONTROLLER)
 
 
-def _worsens_nothing(before: Advice, after: Advice) -> bool:
+def _keeps_copies_and_results(before: Advice, after: Advice) -> bool:
     """Tell whether all workloads keep their kind of copy, and all requirements their status."""
     was, now = assessment_of(before), assessment_of(after)
     had, have = (

@@ -7,7 +7,12 @@ from collections.abc import Mapping
 from facts.answers import site_answers
 from facts.design import Design, Entity
 from facts.question_bank import Value
-from facts.sections.own_words import topic_of_id
+from facts.versions.earlier_defaults import (
+    keeps_own_recovery_storage,
+    stretched_hosts_in_earlier_order,
+)
+from knowledge.decisions import BY_ARRAYS, BY_STORAGE_REPLICA
+from knowledge.guidance import figure
 from knowledge.search.proposals.open_points import (
     STORAGE,
     TWO_PLACES,
@@ -19,6 +24,7 @@ from knowledge.search.proposals.open_points import (
 from knowledge.tables.design_patterns import DesignPattern, design_patterns
 
 STANDALONE, ONE_HOST = "standalone", "one-host"
+_STRETCHED_HOSTS = "two-hosts-in-each-place"
 _FOR_TWO_HOSTS = {
     "witness": ("none", "cloud", "file-share", "usb-share"),
     "pool_resiliency": ("none", "nested-two-way-mirror", "nested-parity", "two-way-mirror"),
@@ -63,14 +69,29 @@ def choose_pattern_for_site(site: Entity, common: DesignPattern | None) -> Desig
     return max(fitting, key=suitability, default=None)
 
 
+def site_would_get_pattern(site: Entity, pattern: DesignPattern) -> bool:
+    """Tell whether a site gets this pattern when the pattern is tried."""
+    return choose_pattern_for_site(site, pattern) == pattern
+
+
+def hosts_for_site_without_pattern(design: Design, site: Entity) -> dict[str, Value]:
+    """Return the fewest hosts of a stretched cluster, whatever storage and replication it has."""
+    given = site_answers(site)
+    is_stretched = given.get("places.replication") in (*BY_ARRAYS, *BY_STORAGE_REPLICA)
+    if not (is_stretched and hosts_are_to_be_bought(site)):
+        return {}
+    usual = figure(_STRETCHED_HOSTS, "hosts")
+    fewest = min(usual, stretched_hosts_in_earlier_order(design, site.name) or usual)
+    return {"host_count": fewest} if is_open_to_proposal(given, "host_count") else {}
+
+
 def pattern_specified_at_sending_site(design: Design, site: Entity) -> DesignPattern | None:
     """Return the new cluster storage of the only site that copies to this one, if it suits both.
 
     A recovery site follows that storage whether it is proposed or specified.
     """
-    replies = design.own_words.replies.items()
-    if any(topic_of_id(key) == "small-pool" and not reply.topic for key, reply in replies):
-        return None  # a pool was kept in 1.7, whose recovery sites followed no other site
+    if keeps_own_recovery_storage(design):
+        return None
     senders = {workload.answers.get("site") for workload in design.workloads_copied_to(site.name)}
     if len(senders) != 1 or None in senders or preferred_storage_or_platform(site):
         return None

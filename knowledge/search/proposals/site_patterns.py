@@ -18,11 +18,11 @@ from knowledge.search.proposals.candidates import (
     are_twin_sites,
     candidates_for_patterns_suiting_sites,
     holds_copies_only,
-    site_would_get_pattern,
     sites_choosing_own_pattern,
     with_common_proposals,
 )
 from knowledge.search.proposals.paired_sites import main_site_by_recovery_site
+from knowledge.search.proposals.pattern_choice import site_would_get_pattern
 from knowledge.search.proposals.ranking import ranking_measures, sort_best_first
 from knowledge.search.proposals.search import Completer, rules_allow_pattern_storage_at_sites
 from knowledge.tables.design_patterns import DesignPattern

@@ -31,7 +31,6 @@ from knowledge.search.proposals.candidates import (
     OwnPatterns,
     candidates,
     pattern_named,
-    site_would_get_pattern,
 )
 from knowledge.search.proposals.offers import site_recovery_offers
 from knowledge.search.proposals.one_host import (
@@ -45,6 +44,7 @@ from knowledge.search.proposals.open_points import (
     sites_with_open_platform,
     storage_is_open,
 )
+from knowledge.search.proposals.pattern_choice import site_would_get_pattern
 from knowledge.search.proposals.pattern_families import Ranking as Ranking
 from knowledge.search.proposals.pattern_families import Variant as Variant
 from knowledge.search.proposals.pattern_families import (

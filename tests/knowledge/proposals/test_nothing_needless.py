@@ -133,9 +133,16 @@ def test_a_small_estate_gets_two_controllers_and_nothing_idle(seed):
 
 
 @pytest.mark.sweep_repeats
-@pytest.mark.parametrize("stem", IDS)
+@pytest.mark.parametrize(
+    "stem",
+    [
+        *(f"needless/{stem}.signed" for stem in IDS),
+        "signed-witness-server",
+        "signed-stretched-pair",
+    ],
+)
 def test_what_was_signed_with_1_7_stays_also_after_an_edit(stem):
-    design = released(f"needless/{stem}.signed")
+    design = released(stem)
     expected = dict(design.signed[-1].ordered)
     advice = assess(design).advice
     changes = changes_since_signing(advice, AS_OF)
@@ -159,3 +166,9 @@ def test_the_ids_and_kept_options_of_1_7_hold(stem):
     for key, choices in IDS[stem].items():
         for choice in choices:
             assert made_choices(choose(design, key, choice))[key] == choice
+
+
+def test_a_specified_device_for_standalone_hosts_is_a_nas():
+    site = {"witness.share": "device", "existing.witness_device": "no"}
+    assessment = met(estate({"product": "sql-server", "tolerated.outage": 120}, main=site))
+    assert (count(assessment, "witness-nas"), count(assessment, "small-server")) == (1, 0)

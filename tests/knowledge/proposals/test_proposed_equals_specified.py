@@ -72,3 +72,13 @@ def test_more_than_50_copies_get_a_cluster_on_the_specified_storage(main, count,
     design = with_recovery_site({}, machines(count, 2, 8, 100))
     result = proposed(design_with_changes(design, changes_at_site("A", storage)))
     assert {own.site: own.storage.kind for own in clusters(result)} == {"A": main, "DR": recovery}
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("replication", ["storage-replica", "array", "array-asynchronous"])
+@pytest.mark.parametrize("storage", ["fc-san", "iscsi", "shared-sas"])
+def test_a_stretched_cluster_starts_with_two_hosts_in_each_place_on_any_array(storage, replication):
+    site = {"witness.two_places": "yes", "witness.azure": "yes", "places.round_trip": "up-to-1"}
+    site |= {f"shared_storage.{storage}": "yes", "places.replication": replication}
+    design = estate(site, APP=machines(4, 2, 8, 100))
+    assert [cluster.hosts for cluster in clusters(proposed(design))] == [4]

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from facts.answers import GIVEN, Answer
 from facts.question_bank import Value
+from facts.versions.earlier_defaults import keeps_witness_server
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import Area, Duty, Ownership, Part, PartKind, Place
@@ -58,8 +59,8 @@ def _takes_nas(advice: Advice, site: str) -> bool:
     """
     answers, design = resolved_answers_of(advice).sites[site], advice.design
     written = {**design.site(site).answers, **design.proposed.get(f"site:{site}", {})}
-    is_bought = answers[OWN_DEVICE].value == "no"
-    return answers[SHARE].value == ON_NAS or (is_bought and written.get(SHARE) == ON_NAS)
+    is_bought = answers[OWN_DEVICE].value == "no" and written.get(SHARE) == ON_NAS
+    return answers[SHARE].value == ON_NAS or (is_bought and not keeps_witness_server(design, site))
 
 
 def share_places(blueprint: Blueprint, site: str, parts: Iterable[Part]) -> dict[Place, bool]:

@@ -12,7 +12,7 @@ from facts.design import Design
 from facts.planned.values import planned_values_by_question
 from facts.question_bank import NOT_APPLICABLE
 from facts.sections.prices import Kind
-from facts.versions.accepted_upgrades import signed_quantity
+from facts.versions.earlier_defaults import quantity_in_earlier_order
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.backup import (
     HOUR_S,
@@ -44,7 +44,7 @@ from knowledge.estate.capacity.offsite_restores import (
 from knowledge.estate.capacity.replication import Replication, replications_between_sites
 from knowledge.estate.planning.clusters import build_link
 from knowledge.estate.planning.offsite import AGE, THROUGHPUT
-from knowledge.estate.planning.procurement import ownership_from_answer
+from knowledge.estate.planning.procurement import backup_ownership
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import resolved_answers_of
@@ -106,7 +106,7 @@ def _build_offsite_backup(blueprint: Blueprint, advice: Advice, site: str) -> Of
         return None
     if answers[NEW_STORE].value == "none":
         return copy
-    if copy.restored and signed_quantity(advice.design, Kind.BACKUP_CAPACITY, site):
+    if copy.restored and quantity_in_earlier_order(advice.design, Kind.BACKUP_CAPACITY, site):
         return replace(copy, state=Ownership.NEW)  # releases up to 1.7 ordered it at any site
     exists = answers["standing"].value == "yes" or (copy.restored and answers[OWNED].value == "yes")
     return copy if exists else replace(copy, state=Ownership.UNKNOWN)
@@ -121,14 +121,10 @@ def _place_of_new_storage(blueprint: Blueprint, advice: Advice, site: str) -> Pl
     if wanted in NEW_PLACES:
         target = wanted == SECOND_SITE and site_for_backup_copy(blueprint, advice.design, site)
         return place_of_site(target) if target else THIRD_PLACE
-    is_new = _is_backup_new(answers) or OFFSITE_BACKUP in planned_values_by_question(entity)
+    is_planned = OFFSITE_BACKUP in planned_values_by_question(entity)
+    is_new = is_planned or backup_ownership(answers) is Ownership.NEW
     is_needed = wanted in BLANKS and is_new and workloads_restored_from_offsite(blueprint, site)
     return THIRD_PLACE if is_needed else None
-
-
-def _is_backup_new(answers: _Answers) -> bool:
-    of_site = ownership_from_answer(answers["standing"], Ownership.NEW)
-    return ownership_from_answer(answers[OWNED], of_site) is Ownership.NEW
 
 
 def _specified_seconds(answers: _Answers, question: str) -> int | None:
@@ -200,9 +196,10 @@ def _with_schedule(
     backups_s = (
         backup.interval_s if INTERVAL in backup.proposed else _specified_seconds(answers, INTERVAL)
     )
+    is_open = backup_ownership(answers) is Ownership.NEW and answers[INTERVAL].value in BLANKS
     if backups_s:
         interval_s = backups_s * max(1, interval_s // backups_s)
-    elif not (copy.age_s or (_is_backup_new(answers) and answers[INTERVAL].value in BLANKS)):
+    elif not (copy.age_s or is_open):
         return copy  # nobody has said how often the existing backup runs
     transfer_s = min(interval_s, max(1, (target_s - interval_s) // HOUR_S) * HOUR_S)
     leaves_no_time = interval_s >= target_s and interval_s > HOUR_S

@@ -14,7 +14,7 @@ from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
 from facts.tiers import BACK_TO, tier_of_workload
-from facts.versions.accepted_upgrades import signed_quantity
+from facts.versions.earlier_defaults import quantity_in_earlier_order
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.backup import (
     DAY_S,
@@ -43,7 +43,7 @@ from knowledge.estate.capacity.restore_limits import (
 from knowledge.estate.capacity.restore_schedule import Slot, schedule_restores
 from knowledge.estate.planning.other_makers.backup_copy import longest_backup_hours_for_copy
 from knowledge.estate.planning.other_makers.backup_traffic import backup_with_network_traffic
-from knowledge.estate.planning.procurement import ownership_from_answer
+from knowledge.estate.planning.procurement import backup_ownership
 from knowledge.estate.planning.reader import stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import resolved_answers_of
@@ -118,9 +118,7 @@ def backup_store_ownership(answers: _Answers) -> Ownership | None:
     method = answers[METHOD].value
     if method not in _WITH_A_STORE:
         return None
-    state = ownership_from_answer(
-        answers[OWNED], ownership_from_answer(answers["standing"], Ownership.NEW)
-    )
+    state = backup_ownership(answers)
     return Ownership.UNKNOWN if (method, state) == (UNKNOWN, Ownership.NEW) else state
 
 
@@ -163,7 +161,7 @@ def _scheduled_log_backup(
     shipping, copy = workload.log_shipping, workload.copy
     if shipping and shipping.origin is Origin.PROPOSED and copy and copy.certain:
         # A repository that was signed with 1.7 has no room for these logs, and keeps its size.
-        is_signed = signed_quantity(advice.design, Kind.BACKUP_STORE, workload.site)
+        is_signed = quantity_in_earlier_order(advice.design, Kind.BACKUP_STORE, workload.site)
         return None if is_signed else LogBackup(shipping.interval_s, is_proposed=True)
     return None
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from math import inf
 
 from facts.answers import site_answers
-from facts.design import Design, Entity
+from facts.design import Entity
 from facts.environments import TESTING, environment_of
 from facts.planned.values import planned_values_by_question
 from facts.question_bank import UNKNOWN, Value
-from facts.sections.own_words import ACCEPTED, topic_of_id
+from facts.versions.earlier_defaults import keeps_backups_local
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.blueprint.backup import HOUR_S, NEW_STORE, OFFSITE_BACKUP, OWNED, SECOND_SITE
@@ -37,7 +37,7 @@ from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
 from knowledge.search.proposals.open_points import TWO_PLACES, Proposed, is_unanswered
 
-SITE_LOSS, KEEP_LOCAL, COPY_BACKUP = "site-loss", "keep-local", "copy-backup"
+COPY_BACKUP = "copy-backup"
 OF_OFFSITE_BACKUP = (OFFSITE_BACKUP, NEW_STORE)
 
 
@@ -82,7 +82,7 @@ def _needs_new_storage(advice: Advice, site: Entity, *, can_wait: bool) -> bool:
     # A system that cannot wait for a restore is a miss, whose fix decides where the data goes.
     return (
         can_wait
-        and not _was_declined_before_1_8(advice.design)
+        and not keeps_backups_local(advice.design)
         and _would_lose_production_data(advice, site.name)
     )
 
@@ -92,17 +92,6 @@ def has_new_store_and_second_site(advice: Advice, site: str) -> bool:
     blueprint = blueprint_of(advice)
     return blueprint.sites[site].backup.store is Ownership.NEW and bool(
         site_for_backup_copy(blueprint, advice.design, site)
-    )
-
-
-def _was_declined_before_1_8(design: Design) -> bool:
-    """Tell whether an older record keeps the backups local. It does not name its sites."""
-    if design.signed and not design.signed[-1].assessed:
-        return True  # the oldest signatures hold no architecture that would say so
-    return any(
-        reply.choice == KEEP_LOCAL if reply.choice else reply.answer == ACCEPTED
-        for key, reply in design.own_words.replies.items()
-        if topic_of_id(key) == SITE_LOSS and not reply.topic
     )
 
 

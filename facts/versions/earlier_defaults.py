@@ -1,0 +1,86 @@
+"""The defaults of release 1.7 and earlier that hold because they were kept or signed.
+
+``decided_answers`` holds whatever has a subject and a value. A record of 1.7 names no site, and a
+part that 1.7 ordered by itself has no answer, so these designs keep the earlier rule instead.
+"""
+
+from __future__ import annotations
+
+from facts.design import Design
+from facts.sections.own_words import ACCEPTED, Reply, topic_of_id
+from facts.sections.prices import Kind
+from facts.versions.signed_versions import binding_signed_site, site_as_last_signed
+
+SHARED_SWITCH, SITE_LOSS, KEEP_LOCAL = "single-switch", "site-loss", "keep-local"
+_PORT_SPEEDS = ("", "1g", "10g", "25g")
+
+
+def was_signed_before_1_8(design: Design) -> bool:
+    """Tell whether an order of release 1.7 or earlier is among the signed versions."""
+    return any(signature.ordered and not signature.concluded for signature in design.signed)
+
+
+def quantity_in_earlier_order(design: Design, kind: Kind, site: str, of: str = "") -> int:
+    """Return how much of an item without a model is signed for a site, if 1.7 or older began it."""
+    if not was_signed_before_1_8(design) or not (signed := site_as_last_signed(design, site)):
+        return 0
+    count = dict(design.signed[-1].ordered).get(f"{kind}/{of}/ {signed.name}", "").partition(" ")[0]
+    return int(count) if count.isdecimal() else 0
+
+
+def switch_ports_in_earlier_order(design: Design) -> dict[str, dict[str, int]]:
+    """Return the signed Ethernet ports by site and speed, if 1.7 or older began the order."""
+    return {
+        site.name: {
+            speed: quantity_in_earlier_order(design, Kind.SWITCH_PORT, site.name, speed)
+            for speed in _PORT_SPEEDS
+        }
+        for site in design.sites
+    }
+
+
+def keeps_witness_server(design: Design, site: str) -> bool:
+    """Tell whether a server was signed for a share on a device, as 1.7 did without a cluster."""
+    signed = site_as_last_signed(design, site)
+    return (
+        signed is not None
+        and signed.answers.get("witness.share") == "device"
+        and quantity_in_earlier_order(design, Kind.SMALL_SERVER, site) > 0
+        and quantity_in_earlier_order(design, Kind.WITNESS_NAS, site) == 0
+    )
+
+
+def stretched_hosts_in_earlier_order(design: Design, site: str) -> int | None:
+    """Return the signed hosts of a cluster in two places, which 1.7 could start at two."""
+    signed = binding_signed_site(design, site) if was_signed_before_1_8(design) else None
+    answers = signed.answers if signed else {}
+    count = answers.get("host_count")
+    return count if isinstance(count, int) and answers.get("witness.two_places") == "yes" else None
+
+
+def keeps_idle_host(design: Design, site: str) -> bool:
+    """Tell whether the switch that a site's standalone hosts share was decided, and so are they."""
+    return any(
+        topic_of_id(key) == SHARED_SWITCH and (not reply.sites or site in reply.sites)
+        for key, reply in design.own_words.replies.items()
+    )
+
+
+def keeps_own_recovery_storage(design: Design) -> bool:
+    """Tell whether a pool was kept in 1.7, whose recovery sites followed no other site."""
+    return bool(_records_without_subject(design, "small-pool"))
+
+
+def keeps_backups_local(design: Design) -> bool:
+    """Tell whether an earlier release recorded that the design does without an off-site backup."""
+    if design.signed and not design.signed[-1].assessed:
+        return True  # the oldest signatures hold no architecture that would say so
+    return any(
+        reply.choice == KEEP_LOCAL if reply.choice else reply.answer == ACCEPTED
+        for reply in _records_without_subject(design, SITE_LOSS)
+    )
+
+
+def _records_without_subject(design: Design, topic: str) -> list[Reply]:
+    replies = design.own_words.replies.items()
+    return [reply for key, reply in replies if topic_of_id(key) == topic and not reply.topic]
