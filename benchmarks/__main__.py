@@ -1,7 +1,7 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
-Without a name it measures all parts, which takes over an hour. The parts answer, size, browser,
-changes, keep and lookup need Chromium, and users needs Caddy.
+Without a name it measures all parts, which takes over an hour. The parts browser, changes, keep
+and lookup need Chromium, and users needs Caddy.
 """
 
 from __future__ import annotations
@@ -25,10 +25,9 @@ from benchmarks import (
     methods,
     pictures,
     release,
-    release_clicks,
-    release_starter,
-    release_users,
     sizing,
+    starter,
+    users,
 )
 from benchmarks.figures import Figure, put
 
@@ -48,23 +47,20 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "keep": keeping.figures,
     "lookup": lookup.figures,
 }
-AIMS: Mapping[str, Callable[[release.Effort], Iterable[Figure]]] = {
-    "report": release.report_figures,
-    "answer": release_clicks.answer_figures,
-    "size": release_clicks.size_figures,
+IN_ROUNDS: Mapping[str, Callable[[release.Effort], Iterable[Figure]]] = {
     "propose": release.proposal_figures,
-    "first-start": release_starter.start_figures,
-    "users": release_users.figures,
-    "tests": release_starter.suite_figures,
+    "first-start": starter.start_figures,
+    "users": users.figures,
+    "tests": starter.suite_figures,
 }
 
 
 def main(arguments: list[str]) -> int:
     """Measure the parts named, or all; returns the exit status."""
-    known = [*AIMS, *PARTS]
+    known = [*IN_ROUNDS, *PARTS]
     parser = argparse.ArgumentParser(prog="python -m benchmarks", description=__doc__)
     parser.add_argument("parts", nargs="*", default=known, metavar="PART", help=", ".join(known))
-    parser.add_argument("--rounds", type=int, help=f"for {', '.join(AIMS)}")
+    parser.add_argument("--rounds", type=int, help=f"for {', '.join(IN_ROUNDS)}")
     parser.add_argument("--trial", action="store_true", help="write nothing; tiny sizes for those")
     given = parser.parse_args(arguments)
     if unknown := [name for name in given.parts if name not in known]:
@@ -79,7 +75,7 @@ def main(arguments: list[str]) -> int:
         return 0
     name, effort = given.parts[0], release.Effort(rounds=given.rounds, trial=given.trial)
     listed = []
-    for figure in AIMS[name](effort) if name in AIMS else PARTS[name]():
+    for figure in IN_ROUNDS[name](effort) if name in IN_ROUNDS else PARTS[name]():
         print(name, *figure.cells(), sep=" | ", flush=True)
         if figure.listed:
             listed.append(figure)

@@ -79,7 +79,7 @@ def measured(design: Design) -> Iterator[Figure]:
             page.context.close()
             what = f"{kind}, {machines:,} VMs"
             shown, complete, plain, *spent = map(statistics.median, zip(*rounds, strict=True))
-            yield Figure(f"{what}, to the result", shown, " ms")
+            yield Figure(f"{what}, to the result", shown, " ms", listed=machines <= _ORDINARY)
             if machines <= _ORDINARY:
                 ratio = f"{what}, to the result ÷ a click on a bare page"
                 yield Figure(ratio, shown / plain, " times", target_ratio, listed=True)
@@ -107,10 +107,10 @@ def _round(
 
 def _size(page: Page, design: Design) -> _Change:
     field = _field(page, "site", design.sites[0], "growth_percent")
-    return lambda turn: _typed(field, growth(turn))
+    return lambda turn: _typed(field, _growth(turn))
 
 
-def growth(turn: int) -> str:
+def _growth(turn: int) -> str:
     """A percentage that is new, and far enough from the last one to change the hosts."""
     return str(35 + 15 * (turn % 5) + turn // 5)
 

@@ -1,7 +1,7 @@
 """Processor time of whole commands, start of Python included: the least of several runs.
 
 The reference design is the one under ``examples``; *38 workloads* are the first of the large design
-that the tests use; of the *200 distinct* no two are the same to the rules. Python may keep compiled
+that the tests use; no two *distinct* ones are the same to the rules. Python may keep compiled
 modules, as it does for users: of a new clone the first start takes half a second more.
 """
 
@@ -39,6 +39,7 @@ def figures() -> Iterator[Figure]:
         file = Path(folder) / "design.yaml"
         for verb, what, design in (
             ("report", "38 workloads", few),
+            ("report", "20 distinct workloads", estates.distinct(20)),
             ("report", "200 distinct workloads", estates.distinct(200)),
             ("propose", "300 VMs", random_estate(1, 300, "far-site")),
         ):

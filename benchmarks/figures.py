@@ -12,13 +12,12 @@ from benchmarks import machine
 
 FILE = Path(__file__).resolve().parent.parent / "docs" / "figures.md"
 _HEAD = "| what | figure | target | measured | part |"
-BASELINE = "c77adf4e"
-_METHOD = f"""\
-`.venv/bin/python -m benchmarks PART` measures the rows of one part anew, and prints further \
-figures. The head of each file in `benchmarks/` says how. Seconds depend on the machine and on \
-what else it is doing, so no target is in seconds. A figure with ÷ is a ratio, measured in turns \
-in one run: 0.5 means half as long. `{BASELINE}` is the commit of release 1.6.0; `--rounds N` sets \
-how often the two take turns."""
+BASELINE = "761d7ae4"
+"""The previous release. The part `release` prints the ratios to it; they are not on the page."""
+_METHOD = """\
+`.venv/bin/python -m benchmarks PART` measures the rows of one part again; the head of each file \
+in `benchmarks/` says how. Times depend on the machine and on what else it is doing. A figure with \
+÷ is a ratio whose two sides were measured in turns in one run, and 0.5 means half as long."""
 
 
 @dataclass(frozen=True)
@@ -35,20 +34,19 @@ SECTIONS = (
         "Commands",
         "Processor time of the whole process, start included. The reference design is "
         "`examples/reference-design-2022.yaml`. *Distinct* workloads all differ in their answers.",
-        ("report", "propose", "commands", "methods", "large-inputs", "branches"),
+        ("commands", "propose", "methods", "large-inputs", "branches"),
     ),
     Section(
         "In the browser",
         "Medians in Chromium. A *bare* page is Streamlit alone, with as many widgets and a "
         "finished picture.",
-        ("answer", "size", "changes", "keep"),
+        ("changes", "keep"),
     ),
     Section(
         "One server for a team",
         "95 of 100 clicks end within the *95th percentile*. The users click on a fixed schedule, "
         "so their waits add up once the server falls behind. They use [one process for each core]"
-        f"(team.md#one-process-for-each-core) behind Caddy, and one process of `{BASELINE}`. "
-        "The rows are from an otherwise idle machine; other work on it lengthens the waits.",
+        "(team.md#one-process-for-each-core) behind Caddy, on an otherwise idle machine.",
         ("users",),
     ),
     Section(
@@ -74,7 +72,7 @@ class Figure:
     most: float | None = None
     listed: bool = False
     basis: str = ""
-    """The measurements that a ratio comes from."""
+    """The measurements that a ratio or a median comes from."""
 
     def cells(self) -> list[str]:
         """What was measured, the figure, and the target with whether it is met."""
@@ -100,13 +98,21 @@ def ratio_figure(
     most: float | None = None,
     against: str = BASELINE,
     unit: str = " s",
-    listed: bool = True,
 ) -> Figure:
     """The ratio of two medians. Each round holds our measurement, then the other one."""
     ours, other = map(median, zip(*rounds, strict=True))
-    count = "1 round" if len(rounds) == 1 else f"{len(rounds)} rounds"
-    basis = f"{_amount(ours, unit)} ÷ {_amount(other, unit)}, {count}"
+    basis = f"{_amount(ours, unit)} ÷ {_amount(other, unit)}, {_round_count(rounds)}"
+    listed = against != BASELINE
     return Figure(f"{what} ÷ {against}", ours / other, " times", most, listed=listed, basis=basis)
+
+
+def median_figure(what: str, seconds: Sequence[float], *, most: float | None = None) -> Figure:
+    """The median of the times of several rounds."""
+    return Figure(what, median(seconds), " s", most, listed=True, basis=_round_count(seconds))
+
+
+def _round_count(rounds: Sequence[object]) -> str:
+    return "1 round" if len(rounds) == 1 else f"{len(rounds)} rounds"
 
 
 def _amount(number: float, unit: str) -> str:

@@ -18,7 +18,7 @@ from pathlib import Path
 from statistics import median
 
 from benchmarks.commands import REFERENCE, ROOT, command_line
-from benchmarks.figures import BASELINE, Figure, ratio_figure
+from benchmarks.figures import BASELINE, Figure, median_figure, ratio_figure
 from benchmarks.harness.turns import in_turns
 
 MAX_RATIO = 1.25
@@ -93,10 +93,11 @@ def figures() -> Iterator[Figure]:
         examples = released / "examples"
         reference = examples / REFERENCE.name
         rounds = _command_rounds("report", reference, released, root=released)
-        yield ratio_figure(f"`report` of {BASELINE} itself", rounds, listed=False)
+        yield ratio_figure(f"`report` of {BASELINE} itself", rounds)
         for name, file, verbs in (
             ("reference design", reference, "methods check json report bundle hangs-on"),
             ("300 VMs", examples / "sized-vmware-exit-2025.yaml", "propose assess report"),
+            ("20 distinct workloads", _design_file(released, "distinct", 20), "report"),
             ("200 distinct workloads", _design_file(released, "distinct", 200), "assess report"),
             ("50 branches, RTO 15 minutes", _design_file(released, "urgent", 50), "assess"),
             ("50 branches, RTO 4 hours", _design_file(released, "patient", 50), "assess"),
@@ -104,18 +105,9 @@ def figures() -> Iterator[Figure]:
         ):
             for verb in verbs.split():
                 rounds = _command_rounds(verb, file, released)
-                yield ratio_figure(f"`{verb}`, {name}", rounds, most=MAX_RATIO, listed=False)
+                yield ratio_figure(f"`{verb}`, {name}", rounds, most=MAX_RATIO)
         what = f"picture of 1,000 VMs ÷ {BASELINE}"
         yield Figure(what, _picture_ratio(released), " times", MAX_RATIO)
-
-
-def report_figures(effort: Effort) -> Iterator[Figure]:
-    """A report on random workloads, which have many misses and refusals."""
-    count = 1 if effort.trial else 20
-    with released_code() as released:
-        file = _design_file(released, "distinct", count)
-        rounds = _command_rounds("report", file, released, count=effort.rounds or ROUNDS)
-    yield ratio_figure(f"`report`, {count} distinct workloads", rounds, most=0.15)
 
 
 def proposal_figures(effort: Effort) -> Iterator[Figure]:
@@ -124,16 +116,12 @@ def proposal_figures(effort: Effort) -> Iterator[Figure]:
     propose = [sys.executable, "-c", _WITH_PEAK_OF_MEMORY, "propose"]
     with released_code() as released:
         large, small = ([*propose, str(_design_file(released, "open", n))] for n in (many, few))
-        rounds = [
-            in_turns((large, ROOT), (large, released), (small, ROOT))
-            for _ in range(effort.rounds or ROUNDS)
-        ]
+        rounds = [in_turns((large, ROOT), (small, ROOT)) for _ in range(effort.rounds or ROUNDS)]
     what, tenth = f"`propose`, {many:,} VMs", f"{few:,} VMs"
-    yield ratio_figure(what, [(now.seconds, old.seconds) for now, old, _ in rounds], most=0.55)
-    sizes = [(now, smaller) for now, _, smaller in rounds]
-    times = [[run.seconds for run in pair] for pair in sizes]
+    yield median_figure(what, [run.seconds for run, _ in rounds])
+    times = [[run.seconds for run in pair] for pair in rounds]
     yield ratio_figure(f"time of {what}", times, most=10, against=tenth)
-    peaks = [[int(run.output.split()[-1]) / 1024 for run in pair] for pair in sizes]
+    peaks = [[int(run.output.split()[-1]) / 1024 for run in pair] for pair in rounds]
     yield ratio_figure(f"memory of {what}", peaks, most=10, against=tenth, unit=" MB")
 
 

@@ -18,9 +18,9 @@ TYPED = "tolerated.outage"
 """How long it may be away: an answer that can be one that nobody has given before."""
 
 
-def expander_key(place: Place, question: str, *, in_baseline: bool = False) -> str:
-    """The key of the expander that holds a question. The baseline has one for all of them."""
-    part = "more" if in_baseline else expander_name_of_question(by_id(place.entity)[question])
+def expander_key(place: Place, question: str) -> str:
+    """The key of the expander that holds a question."""
+    part = expander_name_of_question(by_id(place.entity)[question])
     return f"{place.widget_key}\n{part}"
 
 

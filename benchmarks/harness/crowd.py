@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
-from pathlib import Path
 
 from benchmarks.harness import clicked_designs, servers
 from benchmarks.harness.remote_user import RemoteUser
@@ -31,22 +30,19 @@ class Crowd:
     """Megabytes that one more user takes; 0 where the system does not say."""
 
 
-def at_once(users: int, seconds: int, *, processes: int = 1, baseline: Path | None = None) -> Crowd:
+def at_once(users: int, seconds: int, *, processes: int = 1) -> Crowd:
     """Let so many users click every five seconds, each on a reference design of his own.
 
     They speak to the server as a page does, and paint nothing: users bring their own laptops, and
     twenty pages would take the cores from the server. Each changes at random which failures the
-    first workload has to survive. Several processes stand behind Caddy. ``baseline`` is the folder
-    of the code to run in place of ours.
+    first workload has to survive. Several processes stand behind Caddy.
     """
     place = places_of_kind(clicked_designs.reference(), "workload")[0]
-    expander = clicked_designs.expander_key(place, _QUESTIONS[0], in_baseline=bool(baseline))
+    expander = clicked_designs.expander_key(place, _QUESTIONS[0])
     keys = [f"{place.widget_key}\n{question}\nen" for question in _QUESTIONS]
     with tempfile.TemporaryFile() as log, ExitStack() as stack:
-        root = baseline or servers.ROOT
         started = [
-            stack.enter_context(servers.running(servers.ADVISOR, log=log, root=root))
-            for _ in range(processes)
+            stack.enter_context(servers.running(servers.ADVISOR, log=log)) for _ in range(processes)
         ]
         for server in started:  # the first click of a process reads what is imported late
             with _users(server.address, 1, expander) as alone:

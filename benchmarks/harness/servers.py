@@ -52,13 +52,10 @@ class Server:
 
 
 @contextmanager
-def running(
-    script: str, *arguments: str, log: IO[bytes] | None = None, root: Path = ROOT
-) -> Iterator[Server]:
+def running(script: str, *arguments: str, log: IO[bytes] | None = None) -> Iterator[Server]:
     """Start a server and wait until it answers; it ends with the block.
 
     ``arguments`` go to Streamlit, those after ``--`` to the script; ``log`` takes what it prints.
-    ``root`` is the folder of the code.
     """
     port = free_port()
     command = [sys.executable, "-m", "streamlit", "run", script, "--server.headless", "true"]
@@ -66,7 +63,7 @@ def running(
     started = time.time()
     output = log or subprocess.DEVNULL
     environ = child_environment(dict(os.environ))
-    with subprocess.Popen(command, cwd=root, env=environ, stdout=output, stderr=output) as process:
+    with subprocess.Popen(command, cwd=ROOT, env=environ, stdout=output, stderr=output) as process:
         try:
             wait_for(f"http://127.0.0.1:{port}/_stcore/health")
             yield Server(f"http://127.0.0.1:{port}/", process, started)

@@ -11,7 +11,7 @@ import pytest
 from streamlit.testing.v1 import AppTest
 
 from benchmarks import browser, estates, inquiry
-from benchmarks.figures import Figure, put, ratio_figure
+from benchmarks.figures import Figure, median_figure, put, ratio_figure
 from benchmarks.harness import bare_app, clicked_designs
 from benchmarks.harness.clicks import Compared, Series, percentile
 from benchmarks.harness.crowd import at_once
@@ -89,10 +89,16 @@ def test_a_figure_says_whether_its_target_is_met() -> None:
 
 def test_a_ratio_stands_beside_the_medians_that_it_comes_from() -> None:
     assert ratio_figure("a", [(1, 9), (2, 8), (30, 7)], most=0.2).cells() == [
-        "a ÷ c77adf4e",
+        "a ÷ 761d7ae4",
         "0.25 times (2 s ÷ 8 s, 3 rounds)",
         "0.20 times, **not met**",
     ]
+
+
+def test_ratios_to_the_previous_release_stay_off_the_page() -> None:
+    assert not ratio_figure("a", [(1, 2)]).listed
+    assert ratio_figure("a", [(1, 2)], against="a bare page").listed
+    assert median_figure("a", [1, 30, 2]).cells() == ["a", "2 s (3 rounds)", ""]
 
 
 def test_each_part_replaces_its_own_rows(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""``start.py`` against the baseline, by the clock: fresh clones of both, one after the other.
+"""``start.py`` in a fresh clone, by the clock.
 
 So only what is committed counts. *The first start* has no environment and empty caches, and ends
 with the first page. *The tests* run with this Python's packages; their installation is left out.
@@ -13,13 +13,12 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks.figures import BASELINE, Figure, ratio_figure
+from benchmarks.figures import Figure, median_figure
 from benchmarks.harness import servers
 from benchmarks.harness.remote_user import RemoteUser
 from benchmarks.release import ROUNDS, Effort, cloned
 from start import child_environment
 
-_COMMITS = ("HEAD", BASELINE)
 _WITHOUT_INSTALLING = """
 import sys, start
 start.prepare = lambda *_: sys.executable
@@ -30,28 +29,22 @@ sys.exit(start.main(sys.argv[1:]))
 def start_figures(effort: Effort) -> Iterator[Figure]:
     """The first start; a trial installs nothing."""
     starter = ["-c", _WITHOUT_INSTALLING] if effort.trial else ["start.py"]
-    rounds = []
-    for _round in range(effort.rounds or ROUNDS):
-        (now, installer), (before, _) = (_first_start(commit, starter) for commit in _COMMITS)
-        rounds.append((now, before))
-    yield ratio_figure(f"first start, with {installer}", rounds, most=0.7)
+    rounds = [_first_start(starter) for _ in range(effort.rounds or ROUNDS)]
+    yield median_figure(f"first start, with {rounds[0][1]}", [seconds for seconds, _ in rounds])
 
 
 def suite_figures(effort: Effort) -> Iterator[Figure]:
     """The short tests; a trial runs one file."""
     arguments = ["-n0", "tests/test_start.py"] if effort.trial else []
-    rounds = [
-        [_suite_seconds(commit, arguments) for commit in _COMMITS]
-        for _ in range(effort.rounds or ROUNDS)
-    ]
-    yield ratio_figure("`python start.py test`", rounds, most=0.55)
+    rounds = [_suite_seconds(arguments) for _ in range(effort.rounds or ROUNDS)]
+    yield median_figure("`python start.py test`", rounds, most=180)
 
 
-def _first_start(commit: str, starter: list[str]) -> tuple[float, str]:
+def _first_start(starter: list[str]) -> tuple[float, str]:
     """Seconds to the first page, and the program that has installed the packages."""
     port = str(servers.free_port())
     command = [sys.executable, *starter, "--server.headless", "true", "--server.port", port]
-    with cloned(commit) as root:
+    with cloned("HEAD") as root:
         began = time.monotonic()
         with subprocess.Popen(command, cwd=root, env=_environment(root)) as process:
             try:
@@ -64,13 +57,12 @@ def _first_start(commit: str, starter: list[str]) -> tuple[float, str]:
         return seconds, record.read_text(encoding="utf-8").strip() if record else "no installer"
 
 
-def _suite_seconds(commit: str, arguments: list[str]) -> float:
+def _suite_seconds(arguments: list[str]) -> float:
     command = [sys.executable, "-c", _WITHOUT_INSTALLING, "test", *arguments]
-    with cloned(commit) as root:
+    with cloned("HEAD") as root:
         began = time.monotonic()
         run = subprocess.run(command, cwd=root, env=_environment(root), check=False)
         seconds = time.monotonic() - began
-    print(f"The tests of {commit} took {seconds:.0f} s.", flush=True)
     run.check_returncode()
     return seconds
 
