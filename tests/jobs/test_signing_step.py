@@ -8,6 +8,10 @@ import pytest
 from documents.report import report
 from facts.design_file import load, parse, write
 from facts.sections.own_words import OwnWords
+from knowledge.briefing.answers.choosing import design_with_choice
+from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.approval.approving import approved
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
@@ -21,7 +25,12 @@ from screens.session.design_edits import (
     with_site_or_workload_renamed,
 )
 from tests.jobs.starts import FOLDER, design_with_random_answers, stored_design
-from tests.jobs.step_checks import assert_only_signed, assert_same_result, fresh_advice
+from tests.jobs.step_checks import (
+    assert_only_signed,
+    assert_same_result,
+    assert_way_back,
+    fresh_advice,
+)
 from tests.support.screen_driver import EXAMPLES
 
 PROPOSED_SINCE_1_7 = {
@@ -84,6 +93,19 @@ def test_a_second_signature_changes_only_the_approval():
     first = signed_and_reopened(fresh_advice(stored_design("accepted-then-rename")))
     grown = with_answers_at_place(first, APPS, {"instances": 40})
     assert_only_signed(grown, signed_and_reopened(fresh_advice(grown), "2.0"))
+
+
+@pytest.mark.sweep
+def test_a_fix_that_joins_two_sites_outlasts_signing_and_can_be_chosen_back():
+    unsigned = stored_design("signed-then-joined")
+    before = fresh_advice(unsigned)
+    design = approved(before, "1.0", before.as_of)
+    after = fresh_advice(design, before)
+    assert_only_signed(unsigned, design, (before, after))
+    refusal = numbered_decisions(after)[0]
+    fix = options_of(after, refusal)[0]
+    assert len(design_with_choice(after, refusal, fix).sites) == 1
+    assert_way_back(after, refusal, fix)
 
 
 @pytest.mark.slow

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from facts.adoption import SAFEGUARDS, holds_after_edit, may_be_adopted
 from facts.design import Design
@@ -44,8 +44,10 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
     optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
     entities = [*signed_entities(design, signed)]
     lacks_partner = any(map(_has_given_up_outside_controller, entities))
+    joined = _sites_joined_since_signing(entities) if len(design.sites) < len(signed.sites) else ()
     for own in entities:
-        if lacks_partner and _is_lone_controller(own.was.answers):
+        site = own.now.name if own.kind == "site" else own.now.answers.get("site")
+        if site in joined or (lacks_partner and _is_lone_controller(own.was.answers)):
             continue
         was, now = own.was.answers, {**own.now.answers, **own.proposed}
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
@@ -58,6 +60,15 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
             if holds_after_edit(key, edited, is_workload=own.kind == "workload")
         }
         yield (own.kind, (own.now.name,) if own.now.name else ()), answers
+
+
+def _sites_joined_since_signing(entities: Iterable[SignedEntity]) -> set[str]:
+    """Return the sites that now span a former site. That is another variant than the signed one."""
+    return {
+        own.now.name
+        for own in entities
+        if own.was.answers.get(TWO_PLACES) != "yes" and "places.second_name" in own.now.answers
+    }
 
 
 def _has_given_up_outside_controller(own: SignedEntity) -> bool:
