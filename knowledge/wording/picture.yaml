@@ -232,7 +232,10 @@ note.line.more: {en: "Building link, round trip > 5 ms", ja: "建物間の回線
 note.sent-on: {en: "Extended replica", ja: "拡張レプリカの保管先"}
 note.overleaf: {en: "More on other pages", ja: "続きは別ページ"}
 note.open: {en: "Choices still open", ja: "構成は未確定"}
-note.condition.planned: {en: "Condition: planned change", ja: "条件: 計画した変更の実施"}
+note.condition.planned: {en: "Planned change", ja: "変更予定"}
+note.signed-upgrade: {en: "Approved upgrade", ja: "承認済みの増速"}
+note.link-speed: {en: "WAN link {before} → {number} Mbps", ja: "回線 {before} → {number} Mbps"}
+note.link-speed.new: {en: "WAN link → {number} Mbps", ja: "回線 → {number} Mbps"}
 note.condition.second-array: {en: "Condition: a second storage system", ja: "条件: 2 台目のストレージ装置"}
 note.condition.mirror: {en: "Condition: mirror support", ja: "条件: ミラーのサポート確認"}
 note.condition.vendor-copy: {en: "Condition: vendor's support", ja: "条件: 複製製品のサポート確認"}

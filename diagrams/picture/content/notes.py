@@ -11,8 +11,10 @@ from facts.sections.prices import Kind
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Role
 from knowledge.estate.blueprint.parts import ALTERNATE, Area, Ownership, Part, PartKind
+from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.text.estate.order import has_placeholder_quantity, item_quantity_text
 from knowledge.text.estate.places import building_names
 
@@ -20,6 +22,7 @@ HOSTS, HOST_WITNESS = "hosts", "host-witness"
 SHARED_ARRAY, SHARED_SWITCHES = "shared-array", "shared-switches"
 _COUNTED = (PartKind.LOAD_BALANCER, PartKind.GPU, PartKind.STORAGE_SWITCH, PartKind.USB_SERVER)
 _UNTAGGED = (PartKind.LINE, PartKind.WITNESS, PartKind.AZURE, PartKind.BACKUP)
+_LINK_SPEEDS = ("replica_mbps", "offsite.azure_mbps")
 
 
 def owned_host_count(blueprint: Blueprint, cluster: Cluster) -> int:
@@ -28,6 +31,19 @@ def owned_host_count(blueprint: Blueprint, cluster: Cluster) -> int:
     if "servers" in terms.owned:
         return hosts
     return min(hosts, max(0, terms.reused_hosts - cluster.hosts_in_earlier_clusters))
+
+
+def signed_upgrade_mbps_by_link_ends(briefing: Briefing) -> dict[frozenset[str], int]:
+    """Return the ordered speeds of the links that are raised without a planned value.
+
+    The blueprint has today's speed for them, so only the order list knows the new one.
+    """
+    ordered = {
+        frozenset((item.site, str(dict(item.details)["to"]))): item.count
+        for item in briefing.assessment.order_items
+        if item.kind is Kind.LINE and not item.change
+    }
+    return {ends: mbps for ends, mbps in ordered.items() if ends in briefing.blueprint.line_speeds}
 
 
 class Notes:
@@ -59,6 +75,7 @@ class Notes:
         ]
         return (
             *self._notes_on_misses_unknowns_and_conditions(cluster),
+            *self._note_on_signed_link_upgrades(cluster),
             *self._host_and_switch_notes(cluster),
             *self._notes_for_groups_of_equal_parts(parts, cluster),
             *self._note_on_backups_of_other_sites(cluster),
@@ -71,8 +88,10 @@ class Notes:
     ) -> Note:
         return Note(kind, self._words.text(key, **values), self._words.label_of_names_only(names))
 
-    def _site_wide_note(self, kind: str, key: str, **values: object) -> Note:
-        return replace(self._note_from_wording_key(kind, key, (), **values), is_of_site=True)
+    def _site_wide_note(
+        self, kind: str, key: str, names: Sequence[str] = (), **values: object
+    ) -> Note:
+        return replace(self._note_from_wording_key(kind, key, names, **values), is_of_site=True)
 
     def _witness_vm_note(self, kind: str, names: Sequence[str]) -> Note:
         return Note(
@@ -161,8 +180,7 @@ class Notes:
             if part.kind is PartKind.BACKUP and part.place.site == cluster.site
         ]
         if sources:
-            note = self._note_from_wording_key(PartKind.BACKUP_STORE, "note.backup.held", sources)
-            yield replace(note, is_of_site=True)
+            yield self._site_wide_note(PartKind.BACKUP_STORE, "note.backup.held", sources)
 
     def _note_if_clusters_share_array(self, cluster: Cluster) -> Iterator[Note]:
         kinds = [
@@ -208,7 +226,35 @@ class Notes:
                 yield self._site_wide_note(
                     Standing.NOT_MET if is_denied else Standing.MET_IF,
                     f"note.condition.{condition.proviso}",
+                    self._names_of_planned_changes_at_site(condition, cluster.site),
                 )
+
+    def _names_of_planned_changes_at_site(self, condition: Condition, site: str) -> list[str]:
+        return [
+            self._planned_change_name(change)
+            for change in condition.changes
+            if site in change.sites
+        ]
+
+    def _planned_change_name(self, change: PlannedChange) -> str:
+        """Return what changes. A link gets both speeds, since its cloud has only the new one."""
+        if change.key.question in _LINK_SPEEDS and isinstance(change.value, int):
+            return self._link_speed_change_text(change.today, change.value)
+        return change.question.label[self._words.language]
+
+    def _note_on_signed_link_upgrades(self, cluster: Cluster) -> Iterator[Note]:
+        changes = [
+            self._link_speed_change_text(self._blueprint.line_speeds[ends], mbps)
+            for ends, mbps in signed_upgrade_mbps_by_link_ends(self._briefing).items()
+            if cluster.site in ends
+        ]
+        if changes:
+            yield self._site_wide_note(PartKind.LINE, "note.signed-upgrade", changes)
+
+    def _link_speed_change_text(self, today: object, mbps: int) -> str:
+        if isinstance(today, int):
+            return self._words.text("note.link-speed", before=f"{today:,}", number=f"{mbps:,}")
+        return self._words.text("note.link-speed.new", number=f"{mbps:,}")
 
 
 def _does_part_serve_cluster_or_guests(part: Part, cluster: Cluster, guests: set[str]) -> bool:
