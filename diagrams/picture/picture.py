@@ -17,7 +17,7 @@ from diagrams.picture.content.failures import (
     recovery_outcome_label,
     topology_with_failure_applied,
 )
-from diagrams.picture.content.headline import architecture_label, first_page_headline
+from diagrams.picture.content.headline import PageScope, detail_page_headline, first_page_headline
 from diagrams.picture.content.model import Headline, Topology
 from diagrams.picture.content.overview import Overview
 from diagrams.picture.content.stacks import (
@@ -158,12 +158,14 @@ class Picture:
 
     @cached_property
     def detail_pages(self) -> list[Page]:
-        """All pages but the overview. The first shows a system that the headline is about."""
+        """All pages but the overview. The first shows what the headline is about."""
         pages = list(self._detail_layout_with_free_rows_filled.pages)
         if self.briefing.misses:
-            name, bands = self.briefing.misses[0].rows[0].workload, self.topology.bands
+            row, blueprint = self.briefing.misses[0].rows[0], self.briefing.blueprint
             pages.sort(
-                key=lambda page: all(name not in bands[key].workloads for key in page.band_keys)
+                key=lambda page: (
+                    not self._scope_of_detail_page(page).shows_subject_of(row, blueprint)
+                )
             )
         return pages
 
@@ -197,13 +199,22 @@ class Picture:
         return name
 
     def page_headline(self, index: int) -> Headline:
-        """Return the headline of a page. After page one, it names only systems on that page."""
-        named = set(self.briefing.misses[0].workloads) if self.briefing.misses else set()
-        if index and named:
-            bands = (self.topology.bands[key] for key in self.pages[index].band_keys)
-            if all(named.isdisjoint(band.workloads) for band in bands):
-                return Headline(architecture_label(self.briefing, self.words))
-        return self.headline
+        """Return the headline of a page, which is that of the design if the page shows it all."""
+        if len(self.pages) <= 1 or self.pages[index].sites or not self.briefing.systems:
+            return self.headline
+        scope = self._scope_of_detail_page(self.pages[index])
+        return detail_page_headline(self.briefing, scope, self.words, is_first=not index)
+
+    def _scope_of_detail_page(self, page: Page) -> PageScope:
+        stacks = {stack[0]: stack for stack in self._stacks}
+        keys = (key for placed in page.cards for key in stacks.get(placed.key, [placed.key]))
+        cards = [card for key in keys if (card := self._whole.cards[key]).sites]
+        bands = (self.topology.bands[key] for key in page.band_keys)
+        return PageScope(
+            sites=tuple(dict.fromkeys(site for card in cards for site in card.sites)),
+            clusters={card.key: str(card.title) for card in cards},
+            workloads=frozenset(name for band in bands for name in band.workloads),
+        )
 
     def canvas(self, index: int = 0, *, stress_copies: bool = False) -> Canvas:
         """Draw a page; ``stress_copies`` fades the equipment."""

@@ -35,6 +35,11 @@ headline.azure: {en: "{name} runs {systems} on {hosts}, with Azure as its recove
 headline.backup: {en: "{name} runs {systems} on {hosts}, with an off-site backup", ja: "{name}は{hosts}で{systems}を稼働し、遠隔地にバックアップを保管"}
 headline.sites: {en: "{hosts} at {count} sites run {systems}", ja: "{count} サイトの{hosts}で{systems}を稼働"}
 headline.copies: {en: "{hosts} at {count} sites run {systems}, with replicas at {name}", ja: "{count} サイトの{hosts}で{systems}を稼働し、{name}にレプリカを保持"}
+# A page that shows only a part of the design.
+headline.some-sites: {en: "{number} of {count} sites: {name}", ja: "全 {count} サイトのうち {number} サイト: {name}"}
+headline.some-clusters: {en: "{number} of {count} clusters: {name}", ja: "全 {count} クラスターのうち {number} クラスター: {name}"}
+headline.totals: {en: "(whole design: {name})", ja: "(設計全体: {name})"}
+headline.continued: {en: "(some on other pages)", ja: "(一部は別ページ)"}
 headline.refused: {en: "{status}: {name} cannot use {what}", ja: "{status}: {name}では{what}を使用できない"}
 headline.source: {en: "Source: {title}", ja: "出典: {title}"}
 headline.miss.refused: {en: "{status} for {name}: {what}", ja: "{status}: {what} ({name})"}

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from math import isfinite
 
 from diagrams.picture.content.model import Headline
@@ -18,8 +20,63 @@ from knowledge.text.explanation import duration_text, primary_text
 from knowledge.text.sentences import first_sentence
 
 
+@dataclass(frozen=True, slots=True)
+class PageScope:
+    """What a detail page shows. A stacked card counts as all of its sites and clusters."""
+
+    sites: tuple[str, ...]
+    clusters: Mapping[str, str]
+    """The title of each cluster, by its name."""
+    workloads: frozenset[str]
+
+    def shows_subject_of(self, row: Row, blueprint: Blueprint) -> bool:
+        """Return whether the page has the system, link or cluster that a row is about."""
+        if row.workload:
+            return row.workload in self.workloads
+        for ends, link in blueprint.links.items():
+            if link.name == row.link:
+                return ends.issubset(self.sites)
+        return row.cluster in self.clusters or row.cluster not in blueprint.clusters
+
+
+def detail_page_headline(
+    briefing: Briefing, scope: PageScope, words: Words, *, is_first: bool
+) -> Headline:
+    """Return the first miss as far as a page shows it, or else say what the page shows.
+
+    The first page names all that have the miss, because it is often shown alone.
+    """
+    for miss in briefing.misses[:1]:
+        rows = tuple(row for row in miss.rows if scope.shows_subject_of(row, briefing.blueprint))
+        if is_first or rows:
+            return _headline_of_miss(
+                briefing, miss if is_first else replace(miss, rows=rows), words
+            )
+    return _headline_of_scope(briefing, scope, words)
+
+
+def _headline_of_scope(briefing: Briefing, scope: PageScope, words: Words) -> Headline:
+    """Return the summary of the design, unless the page lacks some of its sites or hosts."""
+    blueprint = briefing.blueprint
+    for key, shown, count in (
+        ("headline.some-sites", scope.sites, len(blueprint.sites)),
+        ("headline.some-clusters", tuple(scope.clusters.values()), len(blueprint.clusters)),
+    ):
+        if len(shown) < count:
+            totals = _host_total_text(blueprint, words), _system_total_text(blueprint, words)
+            return Headline(
+                words.label_for_wording_key(key, shown, number=len(shown), count=count),
+                detail=words.text("headline.totals", name=words.join_non_empty_with_commas(totals)),
+            )
+    is_whole = scope.workloads.issuperset(blueprint.workloads)
+    return Headline(
+        architecture_label(briefing, words),
+        detail="" if is_whole else words.text("headline.continued"),
+    )
+
+
 def first_page_headline(briefing: Briefing, words: Words) -> Headline:
-    """Return the statement that stands above the first page of a design."""
+    """Return the statement above a first page that shows the whole design."""
     if not briefing.systems and not briefing.misses:
         return Headline(words.label_for_wording_key("headline.empty"))
     if briefing.misses:
@@ -99,19 +156,27 @@ def _link_or_cluster_name_of_row(blueprint: Blueprint, row: Row, words: Words) -
     return words.text("the-design")
 
 
+def _system_total_text(blueprint: Blueprint, words: Words) -> str:
+    if words.counts_vms_instead_of_systems:
+        return words.running_vm_count_text(
+            vm for cluster in blueprint.clusters for vm in blueprint.machines_on(cluster)
+        )
+    return words.system_or_vm_count_text("systems", blueprint.workloads)
+
+
+def _host_total_text(blueprint: Blueprint, words: Words) -> str:
+    """Return the number of all hosts; empty while that of any cluster is open."""
+    counts = [cluster.hosts or 0 for cluster in blueprint.clusters.values()]
+    return words.singular_or_plural_text("hosts", sum(counts)) if all(counts) else ""
+
+
 def architecture_label(briefing: Briefing, words: Words) -> Label:
     """Return the title that describes a design: its hosts, sites, systems and copies."""
     blueprint = briefing.blueprint
-    if words.counts_vms_instead_of_systems:
-        systems = words.running_vm_count_text(
-            vm for cluster in blueprint.clusters for vm in blueprint.machines_on(cluster)
-        )
-    else:
-        systems = words.system_or_vm_count_text("systems", blueprint.workloads)
-    counts = [cluster.hosts or 0 for cluster in blueprint.clusters.values()]
-    if not all(counts):
+    systems, hosts = _system_total_text(blueprint, words), _host_total_text(blueprint, words)
+    if not hosts:
         return words.label_for_wording_key("headline.uncounted", systems=systems)
-    figures = {"systems": systems, "hosts": words.singular_or_plural_text("hosts", sum(counts))}
+    figures = {"systems": systems, "hosts": hosts}
     if len(blueprint.sites) > 1:
         targets = {
             end
