@@ -19,6 +19,7 @@ from knowledge.briefing.incidents import (
 )
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.blueprint.model import Event
 from knowledge.text.briefing.what_happens import (
     allowed_outage_and_loss_text,
     footnotes_for_cells,
@@ -28,6 +29,7 @@ from knowledge.text.briefing.what_happens import (
 )
 from knowledge.text.catalogue import join_with_catalogue_separators
 from knowledge.text.estate.machine_sets import name_for_vms_of_workloads
+from knowledge.text.explanation import duration_text
 from knowledge.text.sentences import insert_before_final_full_stop
 
 _FOR_ALL_SITES = {"adapters-on-two-switches": "effects.switches"}
@@ -37,6 +39,7 @@ _FOR_ALL_SITES = {"adapters-on-two-switches": "effects.switches"}
 def failure_effects_section(context: Context) -> Iterator[str]:
     """Yield the limits that page one leaves out, the other incidents, remarks and assumptions."""
     yield from _table_of_limits_missing_from_page_one(context)
+    yield context.join_sentences(_required_retention_sentences(context))
     yield from _table_of_incidents_missing_from_page_one(context)
     yield _recovery_remarks_bullet_list(context)
     yield _failure_assumptions_sentence(context)
@@ -56,6 +59,18 @@ def _table_of_limits_missing_from_page_one(context: Context) -> Iterator[str]:
     )
     yield context.text_introducing_next_table("effects.limits.about")
     yield from context.table_with_caption(context.text("effects.limits"), head, rows)
+
+
+def _required_retention_sentences(context: Context) -> Iterator[str]:
+    by_retention = group_by_key(
+        (need.back_to, workload.name)
+        for workload in context.workloads
+        for need in workload.requirements
+        if need.back_to and need.event is Event.CORRUPTION
+    )
+    for seconds, names in sorted(by_retention.items()):
+        time = duration_text(seconds, context.language)
+        yield context.text("effects.retention", time=time, whom=context.display_names(names))
 
 
 def _table_of_incidents_missing_from_page_one(context: Context) -> Iterator[str]:

@@ -46,7 +46,7 @@ from knowledge.text.estate.order_lines import (
 )
 from knowledge.text.sentences import capitalise_first_letter
 
-_ELSEWHERE = ("space", "pool", "switches", "line-suffices", "reserve", "typical", "balancer")
+_ELSEWHERE = ("space", "pool", "switches", "reserve", "typical", "balancer")
 """Keys of the notes on the order list that other sections or the appendices show."""
 _BACKUP_ARITHMETIC = (
     "backup.size",
@@ -81,7 +81,9 @@ def purchase_summary_paragraph(context: Context) -> str:
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
     texts.append(_provisional_host_count_caveat(context))
-    if typical := context.blueprint.terms.workloads_with_only_default_sizes:
+    # One typical figure may have been typed, but not where a whole row was left as it came.
+    if context.blueprint.terms.workloads_with_only_default_sizes:
+        typical = context.blueprint.terms.typical_sizes.keys() & context.blueprint.workloads.keys()
         texts.append(context.text("front_page.buy.typical", whom=context.display_names(typical)))
     for site in context.sites:
         answers = context.answers.sites[site]

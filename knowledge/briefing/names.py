@@ -80,14 +80,21 @@ def display_name_for_workload_set(
                 return SetName(form, (Label(name),), count)
     if len(blueprint.workloads) - len(chosen) < FEW:
         others = labels_for_workloads(blueprint, blueprint.workloads.keys() - chosen)
+        # A reader would rather see six names than work them out from three others.
+        if len(labels) <= 2 * len(others) < 2 * FEW and _length_of(labels) <= _MAX_CHARACTERS:
+            return SetName(Form.SYSTEMS, tuple(labels), count)
         if len(others) < FEW and _is_short_enough_to_list(others):
             return SetName(Form.EXCEPT, tuple(others), count)
     return SetName(Form.SOME, tuple(label for label, _ in labels.most_common(EXAMPLES)), count)
 
 
 def _is_short_enough_to_list(labels: Collection[Label]) -> bool:
-    length = sum(len(label.name) + len(label.part) for label in labels)
-    return len(labels) <= EXAMPLES or (len(labels) <= FEW and length <= _MAX_CHARACTERS)
+    is_short = len(labels) <= FEW and _length_of(labels) <= _MAX_CHARACTERS
+    return is_short or len(labels) <= EXAMPLES
+
+
+def _length_of(labels: Iterable[Label]) -> int:
+    return sum(len(label.name) + len(label.part) for label in labels)
 
 
 def labels_for_workloads(blueprint: Blueprint, workloads: Iterable[str]) -> Counter[Label]:
@@ -126,7 +133,8 @@ class _Labeller:
         listed = () if entity.has_typed_name else entity.machines[:count]
         systems = [(vm.group, vm.purpose) for vm in listed]
         label_of = {
-            system: self._first_unambiguous_label(system, workload.site) for system in set(systems)
+            system: self._first_unambiguous_label(self._unshared(system), workload.site)
+            for system in set(systems)
         }
         vm_labels = [label_of[system] for system in systems]
         has_systems = any(group or purpose for group, purpose in label_of)
@@ -140,6 +148,15 @@ class _Labeller:
         if labels.total() == count and (entity.has_generated_name or len(labels) <= FEW):
             return labels
         return Counter({self._label_for_whole_workload(entity, workload.site): count})
+
+    def _unshared(self, names: Iterable[str]) -> tuple[str, ...]:
+        """Drop the names that also cover a workload which is shown under its own typed name."""
+        entities, aliases = self._blueprint.entities, self._blueprint.workloads_by_alias
+        return tuple(
+            name
+            for name in names
+            if not any(entities[own].has_typed_name for own in aliases.get((name, ""), ()))
+        )
 
     def _label_for_whole_workload(self, entity: Entity, site: str) -> Label:
         if label := self._first_unambiguous_label(

@@ -10,7 +10,7 @@ from facts.kinds.copy_kinds import copy_kinds_by_id
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
-from knowledge.briefing.systems import Method, local_protection_method
+from knowledge.briefing.systems import Method, has_stateless_standby, local_protection_method
 from knowledge.estate.assessment.corruption.coverage import is_backed_up_offsite
 from knowledge.estate.assessment.failures.recovery_work import StartupWork, startup_work_by_workload
 from knowledge.estate.assessment.failures.timing import restart_outage
@@ -34,6 +34,8 @@ class Safeguard(StrEnum):
     STRETCHED_CLUSTER = "stretched-cluster"
     BACKUP_RESTORE = "backup-restore"
 
+    STANDBY_SERVERS = "standby-servers"
+    """Stateless servers run at another site too, and nothing replicates them."""
     PARTNERS_IN_BOTH_PLACES = "both-places"
     PEERS = "peers"
     """Controllers of its domain run at another site, so it is copied nowhere."""
@@ -294,7 +296,7 @@ def _safeguards_against_site_loss(blueprint: Blueprint, workload: Workload) -> I
         yield Safeguard.STRETCHED_CLUSTER
     elif copy and (copy.is_on_another_cluster or is_stretched):
         if not is_beside:
-            yield copy.kind
+            yield Safeguard.STANDBY_SERVERS if has_stateless_standby(workload) else copy.kind
     elif not workload.offsite:
         yield _safeguard_without_remote_copy(blueprint, workload)
     if workload.offsite:

@@ -146,3 +146,8 @@ def replication_partner(blueprint: Blueprint, added: Machine) -> Machine | None:
         return -counts[vm.cluster], home.role != "main", home.host_prefix, cluster.position
 
     return min(peers, key=preference, default=None)
+
+
+def has_stateless_standby(workload: Workload) -> bool:
+    """Return whether a workload's second copy is further servers, with no data to replicate."""
+    return bool(workload.copy and workload.copy.is_by_application) and not workload.stateful

@@ -83,7 +83,7 @@ measure.processors: {en: processors, ja: プロセッサ}
 measure.disk: {en: disk space, ja: ディスク容量}
 measure.bandwidth: {en: bandwidth, ja: 帯域幅}
 measure.support: {en: a supported configuration, ja: サポート対象の構成}
-measure.configuration: {en: a workable setup, ja: 構成の成立}
+measure.configuration: {en: a workable setup, ja: 実現可能な構成}
 measure.figure-in-doubt: {en: confirmed data from the list, ja: 一覧の内容の確定}
 measure.partners-on-one-host: {en: partners on different hosts, ja: 冗長構成の別ホストへの配置}
 line: {en: "WAN link from {source} to {target}", ja: "{source}から{target}への回線"}

@@ -15,7 +15,7 @@ remark.placement: {en: "Some VMs may stay down if no single host has room for th
 remark.processors: {en: "Processors run short, so VMs may be slower.", ja: "プロセッサが不足し、性能が低下するおそれがある。"}
 remark.worse-side: {en: "The cluster stops if the failure hits the side that it cannot do without.", ja: "継続に必要な側で障害が起きた場合は、クラスターが停止する。"}
 remark.disputed-pool: {en: "Recovery requires that the S2D pool stays online, which has to be tested before go-live.", ja: "S2D のプールが停止しないことを前提とする。本番稼働前の試験で確認する。"}
-remark.only-backup: {en: "Only a backup brings back deleted, corrupted or encrypted data. Clusters and replicas repeat the damage.", ja: "削除、破損、暗号化はレプリカにも波及し、バックアップでしか復旧できない。"}
+remark.only-backup: {en: "Only a backup brings back deleted, corrupted or encrypted data. Clusters and replicas repeat the damage.", ja: "削除、破損、暗号化はクラスターや複製では防げず、バックアップでしか復旧できない。"}
 remark.recovery-points: {en: "Recovery points of Hyper-V Replica, if kept, cover a day at most and do not count as a backup.", ja: "Hyper-V レプリカの回復ポイントは最長 1 日分で、バックアップにはならない。"}
 remark.outside-backup: {en: "A backup from the hosts may leave out data on shared or directly attached disks.", ja: "共有ディスクや直接接続のディスクのデータは、ホスト側のバックアップから漏れるおそれがある。"}
 remark.local-users: {en: "Only local users are served; other sites cannot be reached.", ja: "サイト内では利用できる。他サイトとは通信できない。"}
@@ -26,4 +26,5 @@ and: {en: "{one}, and that {other}", ja: "{one}、{other}"}
 switches: {en: "each host is connected to both switches at sites that have two", ja: "スイッチが 2 台あるサイトでは各ホストの NIC を両方に分けて接続すること"}
 limits: {en: Recovery targets of each system, ja: システムごとの復旧目標}
 limits.about: {en: "The table {table} gives each system's own RTO / RPO.", ja: "システムごとの RTO / RPO を表 {table} に示す。"}
+retention: {en: "Backups have to be kept for {time} ({whom}).", ja: "バックアップの保持期間の要件は、{time}である (対象: {whom})。"}
 limits.systems: {en: Targets of, ja: 対象}

@@ -8,6 +8,7 @@ not-met: {en: "This design does not meet all requirements: {what}.", ja: "{what}
 fix: {en: "Our recommendation ({decision}): {what}.", ja: "対策として、「{what}」を推奨する ({decision})。"}
 fix.elsewhere: {en: "For the fix that we recommend, see {decision}.", ja: "推奨する対策は、{decision}に示す。"}
 two-layers: {en: "We use a guest cluster for {whom}, as requested; we advise against it ({decision}).", ja: "{whom}には、ご要望によりゲスト クラスターを採用するが、本書では推奨しない ({decision})。"}
+set-up.standby-servers: {en: "Build standby servers at {target} for {whom}.", ja: "{target}に、{whom}の待機用のサーバーを構築する。"}
 set-up.replication: {en: "Set up replication to {target} for {whom}: {method}.", ja: "{whom}について、{target}へのレプリケーションを設定する ({method})。"}
 set-up.broker: {en: "Add the Hyper-V Replica Broker role to the existing cluster at {sites}.", ja: "{sites}の既設クラスターに、Hyper-V レプリカ ブローカーの役割を追加する。"}
 set-up.certificates: {en: "Install certificates for Hyper-V Replica on the existing hosts at {sites}.", ja: "{sites}の既設ホストに、Hyper-V レプリカ用の証明書を導入する。"}
@@ -38,6 +39,7 @@ storage.virtual-san: {en: "a virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: SMB 3 storage, ja: SMB 3 ストレージ}
 in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", ja: "{whom}は、{method}で冗長化する。"}
 copies: {en: "Replication to {target} covers {vms} at {sources}.", ja: "{sources}の仮想マシン{vms}を、{target}に複製する。"}
+copies.standby: {en: "Further servers run at {target} for {whom}.", ja: "{whom}は、{target}でもサーバーを稼働させる。"}
 copies.many: {en: "Replicas are kept at several sites.", ja: "レプリカは、複数のサイトに分けて置く。"}
 
 column.event: {en: Event, ja: 事象}
@@ -50,7 +52,7 @@ kept: {en: "retention of {what}", ja: "保持期間は{what}"}
 available: {en: "{what} available", ja: "使用可能量は{what}"}
 
 buy: {en: To buy, ja: 調達品}
-buy.typical: {en: "The sizes for {whom} are typical values (marked in the appendix); confirm them before ordering.", ja: "{whom}のサイズ (付録の一覧を参照) は、一般的な目安の値である。発注前に実際の値を確認する。"}
+buy.typical: {en: "For {whom}, the sizes marked in the appendix are typical values; confirm them before ordering.", ja: "{whom}のサイズのうち、付録で「目安」とした値は一般的な値である。発注前に実際の値を確認する。"}
 buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}

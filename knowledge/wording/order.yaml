@@ -14,7 +14,7 @@ total: {en: "Total at the prices entered: {total}.", ja: "入力された単価�
 total-so-far: {en: "The items that have a price come to {total}; the others are not priced yet.", ja: "単価のある品目の小計は{total}である。その他の品目は、単価が未定である。"}
 total-incomplete: {en: "The priced items come to {total}. For a total, and for the ranking, these still need a price: {items}.", ja: "単価のある品目の小計は{total}である。合計の算出と構成案の順位付けには、次の品目の単価が必要である: {items}。"}
 unconfirmed: {en: "{mark} Could not be confirmed in Microsoft's own terms. Have the reseller confirm it before ordering.", ja: "{mark} Microsoft の製品条項では確認できていない。発注前に販売店に確認すること。"}
-not-covered: {en: "Not included: client access licences (CALs), other software, boot drives, uplinks, cables, racks, power and support.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、起動用ドライブ、アップリンク、ケーブル、ラック、電源、保守は含まない。"}
+not-covered: {en: "Not included: client access licences (CALs), other software, certificates, boot drives, uplinks, cables, racks, power and support.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、証明書、起動用ドライブ、アップリンク、ケーブル、ラック、電源、保守は含まない。"}
 column.site: {en: "Site", ja: "サイト"}
 column.item: {en: "Item", ja: "品目"}
 column.to-configure: {en: "To configure", ja: "設定するもの"}
@@ -310,7 +310,7 @@ part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション
 note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用する。"}
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
 note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
-note.small-server.controller: {en: "The small server keeps one domain controller outside the cluster. Microsoft recommends two; we propose one to save cost.", ja: "小型サーバーで、ドメイン コントローラー 1 台をクラスター外で稼働させる。Microsoft は 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
+note.small-server.controller: {en: "The small server adds one domain controller outside the cluster. Microsoft recommends two outside it; we propose one to save cost.", ja: "小型サーバーで、クラスター外のドメイン コントローラーを 1 台追加する。Microsoft はクラスター外に 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
 note.small-server.shares: {en: "A small server holds the witness shares; an existing Windows server outside the cluster would also do.", ja: "クォーラム監視用の共有は、小型サーバーに置く。クラスター外に既設の Windows サーバーがあれば、それで代用できる。"}
 note.small-server.controller-and-shares: {en: "The same server holds the witness shares.", ja: "クォーラム監視用の共有も、同じサーバーに置く。"}
 note.small-server.controller-and-shares-in-vms: {en: "The same server holds the witness shares in a second VM, so that Exchange does not administer the domain controller.", ja: "Exchange にドメイン コントローラーの管理者権限を与えないよう、クォーラム監視用の共有は、同じサーバー上の別の仮想マシンに置く。"}
@@ -320,7 +320,7 @@ witnesses: {en: "Witness shares and disks", ja: "クォーラム監視用の共�
 witnesses.about: {en: "The witnesses {table} are configured, not bought.", ja: "表 {table} のクォーラム監視は、調達品ではなく、構築時に設定する。"}
 note.backup.size: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
 note.backup.size.with-old: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
-note.backup.estimate: {en: "The capacity is an estimate, with a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
+note.backup.estimate: {en: "The backup repository's capacity is an estimate, with a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "バックアップ保存先の容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
 note.backup.change: {en: "Where it is not specified, the daily change is taken as {percent} %, and as {database} % for databases; measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
 note.backup.longer: {en: "For {names}, monthly and yearly full backups are kept for {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
 note.backup.left-out: {en: "The repository has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}
@@ -444,6 +444,6 @@ screen.edition: {en: "Windows Server edition at {site}", ja: "{site}の Windows 
 screen.cheapest: {en: "Proposed", ja: "提案に任せる"}
 read.too-many: {en: "With these prices the design would be too large to open.", ja: "これらの単価を追加すると、設計が大きくなりすぎて開けなくなります。"}
 read.rewritten: {en: "The design file was written anew, without its comments.", ja: "設計ファイルを書き直したため、コメントは引き継がれていません。"}
-share.switch.open-speed: {en: "each has {ports} in use", ja: "1 台あたり{ports}を使用"}
-share.switch: {en: "up to {speed}; each has {ports} in use", ja: "{speed} 対応 (1 台あたり{ports}を使用)"}
+share.switch.open-speed: {en: "each needs {ports}", ja: "1 台あたり{ports}が必要"}
+share.switch: {en: "up to {speed}; each needs {ports}", ja: "{speed} 対応 (1 台あたり{ports}が必要)"}
 detail.free-ports: {en: free ports to be confirmed, ja: 空きポートは要確認}

@@ -1,16 +1,16 @@
 # Single parts whose failure stops systems for longer than a host failure does, as plain text.
 # Each part has its name as a risk, and what would help.
-stops: {en: "This failure can stop {what}.", ja: "この障害では、{what}停止するおそれがある。"}
-stops.next: {en: "{one}; {other}", ja: "{one}、{other}"}
-stops.for: {en: "{whom} for up to {time} ({way})", ja: "{whom}が最長で{time} ({way})"}
-stops.unknown: {en: "{whom} for a time that is not known ({way})", ja: "{whom}が復旧の完了まで ({way}、所要時間は未確定)"}
-stops.until-repair: {en: "{whom} until the repair", ja: "{whom}が修理の完了まで"}
+stops: {en: "This failure can stop {what}.", ja: "停止するおそれがあるシステム: {what}。"}
+stops.next: {en: "{one}; {other}", ja: "{one} / {other}"}
+stops.for: {en: "{whom} for up to {time} ({way})", ja: "{whom} (最長で{time}、{way})"}
+stops.unknown: {en: "{whom} for a time that is not known ({way})", ja: "{whom} ({way}、所要時間は未確定)"}
+stops.until-repair: {en: "{whom} until the repair", ja: "{whom} (修理の完了まで)"}
 automatic.help: {en: "Recovery is automatic; measure it in the acceptance tests.", ja: "復旧は自動で行われる。所要時間は、受け入れ試験で測定する。"}
 
 storage.risk: {en: The storage system is a single point of failure, ja: ストレージ装置が単一障害点}
 storage.help:
-  en: "Insist on redundant controllers and power supplies, and a repair contract. Less downtime needs a replica on other storage."
-  ja: コントローラーと電源の冗長化、保守契約を確認する。停止時間の短縮には、別のストレージにレプリカが必要である。
+  en: "Insist on redundant controllers and power supplies, and a repair contract. Systems that wait for the repair need a replica on other storage to recover sooner."
+  ja: コントローラーと電源の冗長化、保守契約を確認する。修理を待つシステムは、別のストレージに複製すれば早く復旧できる。
 switch.risk: {en: The switch is a single point of failure, ja: スイッチが単一障害点}
 switch.help:
   en: Keep a spare switch at hand, or connect every network of the hosts to two switches.

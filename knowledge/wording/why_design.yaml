@@ -24,9 +24,10 @@ marked.chosen: {en: "{word}", ja: "◎ {word}"}
 marked.possible: {en: "{word}", ja: "○ {word}"}
 marked.doubtful: {en: "{word}", ja: "△ {word}"}
 marked.ruled-out: {en: "{word}", ja: "× {word}"}
-misses.not-met: {en: "does not meet the requirement for {what}", ja: "{what}の要件を満たさない"}
-misses.at-risk: {en: "may not meet the requirement for {what}", ja: "{what}の要件を満たさないおそれがある"}
+misses.not-met: {en: "does not meet the requirement for {what}", ja: "要件 ({what}) を満たさない"}
+misses.at-risk: {en: "may not meet the requirement for {what}", ja: "要件 ({what}) を満たさないおそれがある"}
 misses.after: {en: "{what} after {event}", ja: "{event}に、{what}"}
+chosen-against-advice: {en: "It is built as requested; we advise against it.", ja: "ご要望による採用であり、本書では推奨しない。"}
 takes: {en: "adds {what}", ja: "{what}を追加"}
 
 variants: {en: "We compared the {count} designs {table} for the same VMs.", ja: "同じ仮想マシンを前提に、{count} つの構成案を比較した (表 {table})。"}
@@ -58,7 +59,7 @@ host.copy: {en: "No cluster restarts the VMs, so a host failure is covered only 
 host.restore: {en: "No cluster restarts the VMs. After a host failure they are restored from the backup to a replacement host.", ja: "クラスターによる再起動はない。ホストの障害時は、バックアップから代替のホストに復元する。"}
 host.nothing: {en: "No cluster restarts the VMs: they stay down until their host is repaired.", ja: クラスターによる再起動がないため、ホストが復旧するまで仮想マシンは停止する。}
 host.one-maker: {en: Running VMs can move only between hosts with processors of one vendor., ja: 稼働させたまま移動できるのは、プロセッサのメーカーが同じホストの間に限られる。}
-partners: {en: "Where a system has several servers ({whom}), failover goes to one that is running.", ja: "{whom}では、1 台が停止しても、残るサーバーにフェールオーバーする。"}
+partners: {en: "For {whom}, failover goes to another server that is already running.", ja: "{whom}では、1 台が停止しても、残るサーバーにフェールオーバーする。"}
 partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is kept running for failover.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、フェールオーバー先のサーバーも稼働させる。"}
@@ -100,7 +101,7 @@ adds.part.replication-licence: {en: "replication licences", ja: "筐体間ミラ
 adds.part.arbiter: {en: "an arbiter for the storage", ja: "ストレージのアービター"}
 adds.part.storage-software: {en: "virtual SAN software", ja: "仮想 SAN ソフトウェア"}
 adds.part.replication-software: {en: "replication software", ja: "複製ソフトウェア"}
-adds.part.load-balancer: {en: "a load balancer", ja: "ロード バランサー"}
+adds.part.load-balancer: {en: "load-balancing equipment", ja: "ロード バランサー"}
 adds.part.file-server: {en: "a file server", ja: "ファイル サーバー"}
 adds.part.usb-server: {en: "a USB device server", ja: "USB デバイス サーバー"}
 adds.part.witness: {en: "a witness", ja: "クォーラム監視"}
@@ -116,7 +117,7 @@ balancing: {en: "Load balancing suits only stateless VMs, and none is known to b
 two-layers.ag: {en: "The availability group of {whom} is itself a failover cluster, so this design has two layers of clusters.", ja: "{whom}の可用性グループもフェールオーバー クラスターであるため、本設計ではクラスターが二層になる。"}
 two-layers.dag: {en: "The database availability group (DAG) of {whom} is itself a failover cluster, so this design has two layers of clusters.", ja: "{whom}のデータベース可用性グループ (DAG) もフェールオーバー クラスターであるため、本設計ではクラスターが二層になる。"}
 two-layers.both: {en: "The availability groups and DAGs of {whom} are themselves failover clusters, so this design has two layers of clusters.", ja: "{whom}の可用性グループと DAG もフェールオーバー クラスターであるため、本設計ではクラスターが二層になる。"}
-two-layers.against: {en: "A community design guide of 2012 advises against that for its complexity.", ja: "2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。"}
+two-layers.against: {en: "A community guide for Windows Server 2012 advises against that for its complexity.", ja: "Windows Server 2012 向けのコミュニティ資料は、構成が複雑になるため推奨していない。"}
 two-layers.supported.ag: {en: "Microsoft supports it for SQL Server.", ja: "Microsoft は、SQL Server での併用をサポートしている。"}
 two-layers.supported.dag: {en: "Microsoft supports it for Exchange, provided that the VMs are never saved and resumed.", ja: "Microsoft は、仮想マシンの状態を保存して再開しないことを条件に、Exchange での併用をサポートしている。"}
 two-layers.others-need-it: {en: "We accept it because other VMs need the host cluster.", ja: "ほかの仮想マシンにホスト クラスターが必要なため、併用する。"}
@@ -127,8 +128,8 @@ combined-clustering-recommended:
   en: Microsoft recommends running the nodes of a guest cluster on different hosts of a host cluster, which protects the application at both levels.
   ja: Microsoft は、ゲストとホストの両方で保護できるため、ゲスト クラスターのノードをホスト クラスターの別々のホストに置くことを推奨している。
 combined-clustering-discouraged:
-  en: A community design guide of 2012 advises against the combination because of its complexity.
-  ja: 一方、2012 年のコミュニティの設計ガイドは、構成が複雑になるため推奨していない。
+  en: A community guide for Windows Server 2012 advises against the combination because of its complexity.
+  ja: 一方、Windows Server 2012 向けのコミュニティ資料は、構成が複雑になるため推奨していない。
 combining.discourage: {en: "We prefer the simpler operation, and recommend a guest cluster only where a requirement calls for one.", ja: "本書は運用の簡素さを優先し、要件上必要な場合に限って併用を推奨する。"}
 combining.allow: {en: "This design follows Microsoft and allows the combination.", ja: "本書は Microsoft の見解に従い、併用を認める方針とする。"}
 combining.against: {en: "Two layers of clusters are harder to run.", ja: "クラスターの二層化により、運用が複雑になる。"}
@@ -156,6 +157,7 @@ copy.nothing: {en: "This design keeps no replica of {whom} elsewhere. A backup a
 copy.nothing.at-all: {en: "No replica of the VMs is kept elsewhere.", ja: "仮想マシンは別の場所に複製しない。被災時は同じサイトのバックアップも失われるため、遠隔地バックアップがなければ再構築が必要になる。"}
 copy.same-site: {en: "The replica of {whom} is at the same site and would be lost with it.", ja: "{whom}のレプリカは同じサイト内にあるため、サイトの被災への備えにはならない。"}
 copy.application: {en: "A running server at {sites} keeps an up-to-date replica for failover ({whom}).", ja: "{whom}は、{sites}でもサーバーを稼働させ、被災時に切り替える。"}
+copy.standby-servers: {en: "Standby servers run at {sites} ({whom}). Nothing replicates them, so deploy each change at both sites.", ja: "{whom}は、{sites}に待機用のサーバーを置く。自動では複製されないため、変更は両方のサイトに適用する。"}
 copy.hyper-v-replica: {en: "Hyper-V Replica replicates {whom} to {sites}; failover is manual.", ja: "{whom}は、Hyper-V レプリカで{sites}に複製し、被災時は手動でフェールオーバーする。"}
 copy.log-shipping: {en: "With log shipping, a second SQL Server restores the logs; failover is manual.", ja: ログ配布では、2 台目の SQL Server にログを適用しておき、被災時は手動でフェールオーバーする。}
 copy.dfs-replication: {en: DFS Replication keeps the files on a second file server., ja: DFS レプリケーションは、2 台目のファイル サーバーにファイルを複製する。}

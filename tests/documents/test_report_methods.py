@@ -208,7 +208,7 @@ def test_a_guest_cluster_that_is_built_says_why_and_the_views_stand_once():
     text = report(example("fci-on-vhd-set-2019"), "en")
     assert phrase("why_design.combining.used.specified", "en", whom="SQL") in text
     assert rows(text, "Shared storage", "Condition") == []
-    assert chapter(text, "Why this design").count("design guide of 2012") == 1
+    assert chapter(text, "Why this design").count("community guide for Windows Server 2012") == 1
 
 
 @pytest.mark.parametrize(

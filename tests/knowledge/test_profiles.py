@@ -66,7 +66,9 @@ def test_a_workload_in_company_is_judged_as_alone(group: int, full: bool) -> Non
                 resolved_answers_of(advice).unstated_disks.get(workload.name)
                 for advice in (together, by_itself)
             ]
-            if not same_platform(together, by_itself) or disks[0] != disks[1]:
+            # a dependency is copied as often as its dependants need
+            is_needed = resolved_answers_of(together).dependants_limits.get(workload.name)
+            if not same_platform(together, by_itself) or disks[0] != disks[1] or is_needed:
                 influenced += 1
                 continue
             compared += 1

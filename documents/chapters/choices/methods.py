@@ -19,6 +19,7 @@ from documents.chapters.choices.method_cells import (
     what_method_adds_text,
 )
 from documents.chapters.choices.protection import has_safeguard
+from documents.chapters.decisions import opposed_guest_cluster_decisions
 from documents.chapters.options import verdict_cell, verdict_label_with_mark
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
@@ -378,10 +379,12 @@ def _verdict_of_best_trial(context: Context, tried: Sequence[Trial]) -> _Verdict
         return _VerdictCell(key, *_reason_against_combining_and_other_view(context))
     if method.chosen and method.event is Event.SITE:
         return _VerdictCell(key)  # the order list has what it takes
+    more = [_conflict_with_other_method_text(context, method)]
+    opposed = opposed_guest_cluster_decisions(context)
+    if method.chosen and any(tried[0].case.table.name in own.decision.workloads for own in opposed):
+        more.append(context.text("why_design.chosen-against-advice"))
     return _VerdictCell(
-        key,
-        reason=what_method_adds_text(context, tried),
-        more=_conflict_with_other_method_text(context, method),
+        key, reason=what_method_adds_text(context, tried), more=context.join_sentences(more)
     )
 
 

@@ -29,7 +29,11 @@ _WITHOUT_RECOVERY_SITE = {
     Safeguard.COPY_AT_SAME_SITE,
     Safeguard.PEERS,
 }
-_NAMING_A_SITE = {Safeguard.APPLICATION, *copy_kind_ids_that_keep(Keeps.MACHINES)}
+_NAMING_A_SITE = {
+    Safeguard.APPLICATION,
+    Safeguard.STANDBY_SERVERS,
+    *copy_kind_ids_that_keep(Keeps.MACHINES),
+}
 _LOSS = "replica-may-lose-two-intervals"
 
 

@@ -13,7 +13,7 @@ from knowledge.briefing.lifecycles import UpgradePath, existing_sites_by_lifecyc
 from knowledge.guidance import guidance
 from knowledge.text.briefing.risks import strip_commands_in_parentheses
 from knowledge.text.explanation import noted_text
-from knowledge.text.releases import end_of_support_text, windows_release_name
+from knowledge.text.releases import support_period_text, windows_release_name
 
 _FIELDS = ("upgrade_to", "upgrade_host_release", "upgrade_step", "in_place_path")
 """The facts that the upgrade rules read."""
@@ -46,12 +46,12 @@ def upgrade_section_title(context: Context) -> str:
 
 
 def support_and_upgrade_section(context: Context) -> Iterator[str]:
-    """Yield the end of support of the existing hosts, then the planned upgrades.
+    """Yield the support period of the existing hosts, then the planned upgrades.
 
     Sites with the same text share one paragraph.
     """
     for lifecycle, names in existing_sites_by_lifecycle(context.advice).items():
-        end = prose(end_of_support_text(lifecycle.support, context.advice.as_of, context.language))
+        end = prose(support_period_text(lifecycle.support, context.language))
         texts = [context.with_citations(end, guidance()[lifecycle.support.record])]
         if lifecycle.path:
             texts.append(_possible_upgrade_path_sentence(context, lifecycle.path))

@@ -12,6 +12,7 @@ from documents.writing.markdown import bullets, escape
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.load import gives_link_barely_enough_speed
 from knowledge.briefing.subjects.additions import additions_to_existing_hosts
+from knowledge.briefing.systems import has_stateless_standby
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.text.estate.planned_changes import (
     group_identical_changes,
@@ -49,14 +50,15 @@ def _planned_change_bullet_text(context: Context, changes: Sequence[PlannedChang
 def _tasks_on_existing_hosts(context: Context) -> Iterator[str]:
     additions = additions_to_existing_hosts(context.blueprint)
     routes = group_by_key(
-        ((target, context.built_option_text(context.advice.decision("second_copy", name))), name)
+        ((target, _replication_method_text(context, name)), name)
         for name, target in additions.targets.items()
     )
     for (target, method), names in routes.items():
-        whom = context.display_names(names)
-        yield context.text(
-            "front_page.set-up.replication", target=escape(target), whom=whom, method=method
-        )
+        values = {"target": escape(target), "whom": context.display_names(names)}
+        if method:
+            yield context.text("front_page.set-up.replication", method=method, **values)
+        else:
+            yield context.text("front_page.set-up.standby-servers", **values)
     for key, sites in (
         ("broker", additions.broker_sites),
         ("certificates", additions.certificate_sites),
@@ -65,3 +67,10 @@ def _tasks_on_existing_hosts(context: Context) -> Iterator[str]:
             yield context.text(
                 f"front_page.set-up.{key}", sites=context.display_names(sites, "site")
             )
+
+
+def _replication_method_text(context: Context, name: str) -> str:
+    """Return how a workload is replicated; empty for standby servers, which nothing replicates."""
+    if has_stateless_standby(context.blueprint.workloads[name]):
+        return ""
+    return context.built_option_text(context.advice.decision("second_copy", name))

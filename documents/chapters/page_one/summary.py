@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from documents.chapters import purchase, scope
-from documents.chapters.decisions import format_decision_numbers
+from documents.chapters.decisions import format_decision_numbers, opposed_guest_cluster_decisions
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, planned_changes, requirements
 from documents.chapters.page_one.titles import heading_or_bold_title
@@ -13,6 +13,7 @@ from documents.chapters.page_one.topology import fenced_mermaid_flowchart
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
+from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep
 from facts.question_bank import UNKNOWN
 from knowledge.briefing.answers.opening import (
     decision_that_fixes_first_miss,
@@ -37,6 +38,8 @@ from knowledge.text.sentences import first_sentence
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
 _MAX_FIX_CHARACTERS = 120
+_ON_STANDBYS = copy_kind_ids_that_keep(Keeps.STANDBY)
+"""The kinds of copy that a second running server keeps, so that no VM is replicated."""
 
 
 def report_title(context: Context) -> str:
@@ -76,9 +79,7 @@ def _opening_paragraph(context: Context) -> str:
     advice, language = context.advice, context.language
     headline, remarks = headline_and_remarks(briefing_of(advice), language)
     layered = decisions_on_built_guest_clusters(advice)
-    opposed = [
-        own for own in layered if not decision_text(advice, own, language).agreement.is_in_order
-    ]
+    opposed = opposed_guest_cluster_decisions(context)
     in_decisions = [
         Unfollowed(name, "guest_layer", "guest-cluster")
         for own in layered
@@ -204,12 +205,17 @@ def _copy_destination_sentences(context: Context) -> Iterator[str]:
         yield context.with_section_reference(context.text("front_page.copies.many"), "site-loss")
         return
     for target, workloads in by_target.items():
-        yield context.text(
-            "front_page.copies",
-            vms=context.vm_count_text(sum(len(own.stated_members) for own in workloads)),
-            sources=context.display_names((own.site for own in workloads), "site"),
-            target=escape(target),
-        )
+        running = {own.name for own in workloads if own.copy and own.copy.kind in _ON_STANDBYS}
+        if copied := [own for own in workloads if own.name not in running]:
+            yield context.text(
+                "front_page.copies",
+                vms=context.vm_count_text(sum(len(own.stated_members) for own in copied)),
+                sources=context.display_names((own.site for own in copied), "site"),
+                target=escape(target),
+            )
+        if running:
+            whom = context.display_names(running)
+            yield context.text("front_page.copies.standby", whom=whom, target=escape(target))
 
 
 def _append_site_names(

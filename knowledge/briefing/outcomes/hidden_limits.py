@@ -28,28 +28,23 @@ class LimitTable(NamedTuple):
 def limits_hidden_by_shared_rows(
     table: Table, workloads: Iterable[str], recoveries: Callable[[Incident], Mapping[str, Recovery]]
 ) -> LimitTable | None:
-    """Return all workloads' limits for the incidents in which a shared table row hides a limit.
-
-    Return None if no row hides a limit.
-    """
-    incidents = tuple(
-        dict.fromkeys(
-            section.incident
-            for section in table.sections
-            for row in section.rows
-            for name in row.workloads
-            if _limit_of_cell(recoveries(section.incident)[name].cell) != _limit_of_cell(row.cell)
-        )
-    )
+    """Return all workloads' limits in each incident that has any; None if no row hides a limit."""
+    limits = [
+        (section.incident, _limit_of_cell(recoveries(section.incident)[name].cell), row)
+        for section in table.sections
+        for row in section.rows
+        for name in row.workloads
+    ]
+    if all(own == _limit_of_cell(row.cell) for _, own, row in limits):
+        return None
+    incidents = tuple(dict.fromkeys(incident for incident, own, _ in limits if own != Limit()))
 
     def limits_of_workload(name: str) -> tuple[Limit, ...]:
         found = (recoveries(incident).get(name) for incident in incidents)
         return tuple(_limit_of_cell(recovery.cell) if recovery else Limit() for recovery in found)
 
-    return (
-        LimitTable(incidents, group_by_key((limits_of_workload(name), name) for name in workloads))
-        if incidents
-        else None
+    return LimitTable(
+        incidents, group_by_key((limits_of_workload(name), name) for name in workloads)
     )
 
 

@@ -8,6 +8,7 @@ from math import ceil, inf
 
 from facts.design import Entity
 from knowledge.briefing.standing import Standing, worst_standing
+from knowledge.briefing.systems import has_stateless_standby
 from knowledge.estate.assessment.corruption.coverage import (
     has_data_only_at_its_site,
     offsite_backup_holding,
@@ -110,7 +111,8 @@ def recovery_from_effect(
         standings += (Standing(row.status) for row in further_rows)
         if conditions:
             standings.append(Standing.MET_IF)
-    reverts = effect.stateless_image and loss.worst == 0
+    is_on_standby = bool(effect.site) and has_stateless_standby(workload)
+    reverts = (effect.stateless_image or is_on_standby) and loss.worst == 0
     return Recovery(
         workload=effect.workload,
         incident=effect.incident,

@@ -16,8 +16,8 @@ finding.several-nodes-may-serve:
   ja: ゲスト クラスターの役割は、通常、1 つのノードで稼働する。全ノードで同時に稼働する役割もあり、複数のインスタンスをノードに分散することもできる。
 finding.group-on-host-cluster:
   name: {en: The group is a second layer of clusters, ja: 可用性グループや DAG によるクラスターの二層化}
-  en: An availability group or DAG is itself a failover cluster. A community design guide of 2012 advises against two layers of clusters for their complexity; Microsoft supports the combination.
-  ja: 可用性グループや DAG は、それ自体がフェールオーバー クラスターである。2012 年のコミュニティの設計ガイドは、構成が複雑になるため二層化を推奨していないが、Microsoft は併用をサポートしている。
+  en: An availability group or DAG is itself a failover cluster. A community guide for Windows Server 2012 advises against two layers of clusters for their complexity; Microsoft supports the combination.
+  ja: 可用性グループや DAG は、それ自体がフェールオーバー クラスターである。Windows Server 2012 向けのコミュニティ資料は、構成が複雑になるため二層化を推奨していないが、Microsoft は併用をサポートしている。
 finding.layers-combine:
   name: {en: Protection at guest and host level, ja: ゲスト レベルとホスト レベルの保護の併用}
   en: Besides the protection inside the guests, the host cluster restarts failed VMs and moves them for maintenance.
@@ -121,8 +121,8 @@ task.connect-usb-over-network:
   ja: USB デバイスを USB デバイス サーバーに接続し、ゲスト OS に専用のクライアント ソフトウェアをインストールする。ライセンス上この接続方法が認められるか、ドングルの不要なライセンスがあるかを、ベンダーに確認する。USB デバイス サーバーの予備機も用意する。
 finding.no-host-to-spare:
   name: {en: No redundancy while a host is down, ja: ホスト停止中の冗長性の低下}
-  en: No host is spare for this system. While a host is down, one of its servers stays off or shares a host with another, so it has no redundancy.
-  ja: 予備のホストがないため、ホストの停止中は、サーバーの 1 台が停止したままになるか、ほかのサーバーと同じホストで稼働し、冗長性が失われる。
+  en: Every host runs a server of this system. While a host is down, one server stays off or shares a host with another, so redundancy is lost.
+  ja: すべてのホストにこのシステムのサーバーを置くため、ホストの停止中は、サーバーの 1 台が停止したままになるか、ほかのサーバーと同じホストで稼働し、冗長性が失われる。
   remedy:
     en: Add one host to avoid that.
     ja: 冗長性を保つには、ホストを 1 台追加する。

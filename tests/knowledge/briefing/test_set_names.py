@@ -54,6 +54,12 @@ def test_the_forms(ten_systems, names, english, japanese):
     assert display_name_for_subjects(ten_systems, names, "ja") == japanese
 
 
+def test_six_systems_are_listed_rather_than_named_by_the_other_three():
+    blueprint = built(*(workload(name) for name in "ABCDEFGHI"))
+    assert display_name_for_subjects(blueprint, "ABCDEF", "en") == "A, B, C, D, E and F"
+    assert display_name_for_subjects(blueprint, "ABCDEFG", "en") == "the 7 VMs other than H and I"
+
+
 def test_twins_share_a_name_and_each_has_its_site():
     twins = (workload("Till", site=site, twin=True) for site in SITES[1:])
     blueprint = built(workload("Till"), *twins)

@@ -1,0 +1,112 @@
+"""Page one, the chapters and the order list of a rationale say the same about one thing."""
+
+import re
+
+import pytest
+
+from documents.report import report
+from knowledge.estate.planning.build import blueprint_of
+from tests.support.finished_designs import finished
+from tests.support.rationale import chapter, rows
+
+AS_OF = "2027-01-01"
+SIZE = {"site": "Kobe", "processors": 4, "memory": 16, "disk_gb": 200}
+DISASTER = {"disaster": {"outage": "4 h", "loss": "1 h"}}
+PORTAL = {"name": "Portal", "product": "web-server", "deployment": "farm", "instances": 2}
+DIRECTORY = {
+    "name": "Directory",
+    "product": "ad-domain-controller",
+    "deployment": "multi-master",
+    "instances": 2,
+}
+EXISTING = {"standing": "yes", "host_count": 3, "shared_storage": {"fc-san": "yes"}}
+
+
+def advice_on(*workloads, site=(), has_recovery_site=True):
+    sites = [{"name": "Kobe", "host_release": 2022, **dict(site)}]
+    links = []
+    if has_recovery_site:
+        sites.append({"name": "Far", "role": "dr", "host_release": 2025})
+        links.append({"between": ["Kobe", "Far"], "replica_mbps": 1000})
+    systems = [{"product": "other", "guest_system": 2022, **SIZE, **own} for own in workloads]
+    design = {"schema": 1, "sites": sites, "links": links, "workloads": systems}
+    return finished(design, AS_OF, propose=True)
+
+
+@pytest.fixture(scope="module")
+def mixed():
+    apps = {"name": "Apps", "instances": 3}
+    return advice_on(*(own | DISASTER for own in (apps, PORTAL, DIRECTORY)), site=EXISTING)
+
+
+def test_page_one_counts_only_replicated_vms(mixed):
+    vms = (vm for own in blueprint_of(mixed).workloads.values() for vm in own.machines)
+    assert sum(vm.is_replica for vm in vms) == 3
+    summary = chapter(report(mixed, "en"), "Summary")
+    assert "Replication to Far covers 3 VMs at Kobe." in summary
+    assert "Further servers run at Far for Directory and Portal." in summary
+
+
+def test_standby_web_servers_are_not_called_a_replica(mixed):
+    text = report(mixed, "en")
+    assert "Build standby servers at Far for Portal." in text
+    assert not re.search(r"(replication to Far for|up-to-date replica)[^.]*Portal", text)
+    assert "(Portal). Nothing replicates them" in chapter(text, "Loss of the site")
+    (row,) = (
+        row
+        for row in rows(text, "Failure", "Systems")
+        if (row["Failure"], row["Systems"]) == ("Loss of Kobe", "Portal")
+    )
+    assert row["Data loss (RPO)"] == "stateless (1 h)"
+
+
+def test_existing_hosts_get_both_ends_of_support(mixed):
+    # Microsoft's lifecycle of Windows Server 2022
+    assert re.search("13 October 2026.*14 October 2031", report(mixed, "en"))
+
+
+def test_the_order_list_says_that_the_specified_link_is_not_bought(mixed):
+    assert "has 1,000 Mbps and is not ordered" in chapter(report(mixed, "en"), "Order list")
+
+
+@pytest.mark.sweep
+def test_the_table_of_targets_has_every_event_and_the_retention():
+    restore = {"restore": {"loss": "1 d", "outage": "2 d", "back_to": "30 d"}}
+    text = report(
+        advice_on(
+            {"name": "Shop", "tolerated": {"outage": "15 min"}} | DISASTER | restore,
+            {"name": "Wiki", "tolerated": {"outage": "4 h"}} | DISASTER,
+        ),
+        "en",
+    )
+    targets = {row.pop("Targets of"): [*row.values()] for row in rows(text, "Targets of")}
+    assert targets["Shop"] == ["15 min / –", "4 h / 1 h", "2 d / 1 d"]
+    assert "Backups have to be kept for 30 d (Shop)." in text
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("rto", "is_opposed"), [("30 min", True), ("1 min", False)])
+def test_a_guest_cluster_is_marked_in_its_table_where_page_one_opposes_it(rto, is_opposed):
+    database = {"name": "DB", "product": "sql-server", "deployment": "fci"}
+    advice = advice_on(database | {"tolerated": {"outage": rto}}, has_recovery_site=False)
+    text = report(advice, "en")
+    assert ("we advise against it" in chapter(text, "Summary")) is is_opposed
+    (chosen,) = (row for row in rows(text, "Method", "Result") if "Chosen" in row["Result"])
+    assert ("we advise against it" in chosen["Result"]) is is_opposed
+
+
+@pytest.mark.sweep
+def test_a_purpose_that_two_systems_share_names_neither():
+    def database(name, vm, **more):
+        machines = f"name,processors,memory_gb,disk_gb,purpose\n{vm},4,16,200,SQL Server\n"
+        return {"name": name, "product": "sql-server", "machines": machines, **more}
+
+    advice = advice_on(
+        database("ERP", "ERP01"),
+        database("WMS01", "WMS01", generated_name="WMS01"),
+        DIRECTORY,
+        has_recovery_site=False,
+    )
+    assumptions = rows(report(advice, "en"), "We assume")
+    (release,) = (row for row in assumptions if "release is SQL Server" in row["We assume"])
+    assert release["Applies to"] == "ERP and WMS01"
