@@ -106,7 +106,7 @@ class Describer:
         if storage.is_pool:
             paths = self._description_wording("in-hosts")
         return self._name_with_details_in_brackets(
-            storage.title, storage.size, paths, storage.tag.text if storage.tag else ""
+            storage.title, storage.size_texts[0], paths, storage.tag.text if storage.tag else ""
         )
 
     def describe_note(self, note: Note) -> str:

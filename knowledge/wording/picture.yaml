@@ -175,6 +175,7 @@ storage.s2d: {en: "S2D pool", ja: "S2D プール"}
 storage.local: {en: "Local disks", ja: "内蔵ディスク"}
 storage.none: {en: "No shared storage", ja: "共有ストレージなし"}
 space.needed: {en: "needs {size}", ja: "必要容量 {size}"}
+space.usable: {en: "{size} usable", ja: "{size} (実効)"}
 space.same-device: {en: "the same device", ja: "同一の装置を共用"}
 space.offline: {en: "pool offline", ja: "プールが停止"}
 space.in-doubt: {en: "may go offline", ja: "停止のおそれ"}

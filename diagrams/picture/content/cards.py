@@ -175,23 +175,32 @@ def _storage_shown_on_cluster_card(
         cluster.storage.array_kind or cluster.storage.kind,
     )
     title = words.text(f"storage.{kind or 'none'}")
+    spaces = [capacities[cluster.name].space]
     if cluster.storage.is_hyperconverged:
-        size = _offered_or_needed_capacity_text([capacities[cluster.name].space], words)
+        size = _offered_or_needed_capacity_text(spaces, words)
         if size and cluster.stretched and not cluster.is_campus_cluster:
             size = words.text("each", size=size)
         copies = cluster.storage.copies if cluster.storage.is_virtual_san else 0
-        yield Storage(title, size, paths=0, tag=None, copies=copies)
+        usable = _size_called_usable(size, spaces, words)
+        yield Storage(title, size, paths=0, tag=None, copies=copies, usable_size=usable)
     elif not cluster.storage.array_kind:
-        size = _offered_or_needed_capacity_text([capacities[cluster.name].space], words)
+        size = _offered_or_needed_capacity_text(spaces, words)
+        usable = _size_called_usable(size, spaces, words)
         for _ in host_count_per_location(cluster):
-            yield Storage(title, size, paths=0, tag=None, is_local=True)
+            yield Storage(title, size, paths=0, tag=None, is_local=True, usable_size=usable)
     paths = 1 if "iscsi-host" in cluster.single_networks else _PATHS
     for part in briefing.blueprint.parts_used_by_site(cluster.site):
         if part.kind is PartKind.ARRAY and cluster.name in part.clusters:
-            size = _offered_or_needed_capacity_text(
-                [capacities[name].space for name in part.clusters], words
-            )
-            yield Storage(title, size, paths, notes.ownership_tag_if_shown(part.state), (part,))
+            spaces = [capacities[name].space for name in part.clusters]
+            size = _offered_or_needed_capacity_text(spaces, words)
+            usable = _size_called_usable(size, spaces, words)
+            tag = notes.ownership_tag_if_shown(part.state)
+            yield Storage(title, size, paths, tag, (part,), usable_size=usable)
+
+
+def _size_called_usable(size: str, spaces: Sequence[Space], words: Words) -> str:
+    """Return a capacity so that nobody takes it for that of the drives; empty for a mere need."""
+    return words.text("space.usable", size=size) if all(space.offered for space in spaces) else ""
 
 
 def _offered_or_needed_capacity_text(spaces: Sequence[Space], words: Words) -> str:

@@ -157,7 +157,7 @@ def _card_after_failure(card: Card, failure: Failure, words: Words) -> Card:
         mirror = replace(mirror, mode=words.text("copy.interrupted"), interrupted=True)
     if failure.pool not in ("", YES):
         state = words.text("space.offline" if failure.pool == NO else "space.in-doubt")
-        storage = tuple(replace(pool, size=state) for pool in storage)
+        storage = tuple(replace(pool, size=state, usable_size="") for pool in storage)
     damage = _host_and_quorum_damage_on_card(card, failure, words)
     return card_with_lost_equipment_marked(
         replace(card, mirror=mirror, storage=storage, damage=damage)

@@ -159,6 +159,13 @@ class Storage:
     """Whether each host has disks for itself alone."""
     copies: int = 0
     """How many hosts hold the data of a virtual SAN; 0 if all hosts have a share in it."""
+    usable_size: str = ""
+    """``size`` with the remark that it is the usable capacity; empty if it is something else."""
+
+    @property
+    def size_texts(self) -> tuple[str, ...]:
+        """The wordings of the size, the longest first."""
+        return (self.usable_size, self.size) if self.usable_size else (self.size,)
 
     @property
     def is_pool(self) -> bool:

@@ -44,4 +44,4 @@ def _is_site_note_already_shown(note: Note, known: Sequence[tuple[Note, object]]
 
 
 def _storage_labelled_as_same_device(storage: Storage, words: Words) -> Storage:
-    return replace(storage, size=words.text("space.same-device"), tag=None)
+    return replace(storage, size=words.text("space.same-device"), usable_size="", tag=None)

@@ -113,7 +113,9 @@ def _merge_stacked_cards(cards: Sequence[Card], words: Words) -> Card:
         size=value_if_all_equal_else((card.size for card in cards), various),
         storage=tuple(
             replace(
-                equal[0], size=value_if_all_equal_else((storage.size for storage in equal), various)
+                equal[0],
+                size=value_if_all_equal_else((storage.size for storage in equal), various),
+                usable_size=value_if_all_equal_else((storage.usable_size for storage in equal), ""),
             )
             for equal in zip(*(card.storage for card in cards), strict=True)
         ),

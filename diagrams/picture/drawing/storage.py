@@ -118,13 +118,13 @@ def _draw_pool(canvas: Canvas, card: Card, pool: Storage, placed: PlacedCard, wo
         canvas.draw_shape_in_rect(rect, STEEL)
         canvas.text(
             (x, y),
-            width,
+            width - 8,
             pool.title,
             WHITE,
             size=SMALL,
             bold=True,
             align="centre",
-            tail=pool.size,
+            tail=pool.size_texts,
             tail_colour=WHITE,
         )
         if card.mirror:
@@ -146,7 +146,7 @@ def _draw_pool_on_short_card(canvas: Canvas, card: Card, pool: Storage, placed: 
     with canvas.part(STORAGE, POOL, key=(STORAGE, card.key, 0)):
         canvas.draw_shape_in_rect(rect, LANE, STEEL, 1.5)
         room = placed.frame.lanes[0].centre_x - _BESIDE_DISKS - left
-        canvas.text((left, y), room, pool.title, size=SMALL, bold=True, tail=pool.size)
+        canvas.text((left, y), room, pool.title, size=SMALL, bold=True, tail=pool.size_texts)
     _draw_pool_drives_with_sync_arrows(
         canvas, card, _lanes_of_hosts_holding_pool_data(pool, placed.frame), y, height=22
     )
@@ -214,7 +214,9 @@ def _draw_local_storage(canvas: Canvas, card: Card, placed: PlacedCard) -> None:
             canvas.draw_shape_in_rect(rect, CLEAR)
             at = x, rect.top + 30
             canvas.text(at, room, storage.title, size=SMALL, bold=True, align="centre")
-            canvas.text((x, rect.top + 53), room, storage.size, MUTED, size=SMALL, align="centre")
+            canvas.text(
+                (x, rect.top + 53), room, storage.size_texts, MUTED, size=SMALL, align="centre"
+            )
     _draw_drives(canvas, card, placed.frame.lanes, placed.bottom_y_of_bands + LOCAL_DISKS / 2)
     _draw_mirror(canvas, card, rects)
 
@@ -275,5 +277,5 @@ def _draw_array(canvas: Canvas, storage: Storage, rect: Rect, key: Key) -> None:
         room = rect.right - left - 2
         at = left, rect.top + (16 if storage.size else 28)
         canvas.text(at, room, storage.title, size=SMALL, bold=True)
-        canvas.text((left, rect.top + 40), room, storage.size, MUTED, size=SMALL)
+        canvas.text((left, rect.top + 40), room, storage.size_texts, MUTED, size=SMALL)
     marks.draw_ownership_tag(canvas, left, rect.top + 66, storage.tag)
