@@ -1,5 +1,5 @@
 # The topology picture. Each label has one wording; KEY.one is its form for a count of 1.
-# KEY.vms counts VMs, in a design whose inventory names no systems.
+# KEY.vms counts the listed VMs, in a design whose inventory names no systems.
 # Only {name} gives way where room is short. tests/diagrams/test_slots.py tries the rest.
 comma: {en: ", ", ja: "、"}
 names: {en: "{name}", ja: "{name}"}
@@ -22,6 +22,7 @@ systems: {en: "{count} systems", ja: "{count} システム"}
 systems.one: {en: "1 system", ja: "1 システム"}
 systems.vms: {en: "{count} VMs", ja: "VM {count} 台"}
 systems.vms.one: {en: "1 VM", ja: "VM 1 台"}
+systems.with-added: {en: "{vms} plus {count} added", ja: "{vms}と追加の {count} 台"}
 hosts: {en: "{count} hosts", ja: "ホスト {count} 台"}
 hosts.one: {en: "1 host", ja: "ホスト 1 台"}
 the-hosts: {en: "the hosts", ja: "ホスト"}

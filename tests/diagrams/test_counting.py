@@ -32,6 +32,21 @@ def test_vms_without_a_system_are_counted_as_vms():
     check(picture.assessment)
 
 
+@each("listed", (2, 5, 12))
+def test_added_vms_are_counted_apart_from_the_listed_ones(listed):
+    """An availability group needs a second server, which is in no inventory."""
+    database = (
+        "{name: Orders, site: Tokyo, product: sql-server, sql_edition: enterprise, deployment: ag,"
+        " guest_system: 2022, memory: 8, processors: 2, disk_gb: 100}"
+    )
+    workloads, count = (imported("app", listed), database), listed + 1
+    canvas = pictured(*workloads).canvas()
+    assert words(canvas, "title") == [f"Tokyo runs {count} VMs plus 1 added on 4 hosts"]
+    assert words(canvas, "loss") == [f"If this site is lost\u2002{count} VMs need a restore"]
+    japanese = pictured(*workloads, language="ja").headline.label
+    assert f"VM {count} 台と追加の 1 台を稼働" in str(japanese)
+
+
 def test_named_systems_are_counted_as_systems():
     picture = pictured(imported("app", 12, group="Sales"), imported("web", 5, group="Shop"))
     assert words(picture.canvas(), "title") == ["Tokyo runs 2 systems on 4 hosts"]

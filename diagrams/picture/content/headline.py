@@ -63,7 +63,7 @@ def _headline_of_scope(briefing: Briefing, scope: PageScope, words: Words) -> He
         ("headline.some-clusters", tuple(scope.clusters.values()), len(blueprint.clusters)),
     ):
         if len(shown) < count:
-            totals = _host_total_text(blueprint, words), _system_total_text(blueprint, words)
+            totals = _host_total_text(blueprint, words), _system_total_text(briefing, words)
             return Headline(
                 words.label_for_wording_key(key, shown, number=len(shown), count=count),
                 detail=words.text("headline.totals", name=words.join_non_empty_with_commas(totals)),
@@ -156,12 +156,13 @@ def _link_or_cluster_name_of_row(blueprint: Blueprint, row: Row, words: Words) -
     return words.text("the-design")
 
 
-def _system_total_text(blueprint: Blueprint, words: Words) -> str:
-    if words.counts_vms_instead_of_systems:
-        return words.running_vm_count_text(
-            vm for cluster in blueprint.clusters for vm in blueprint.machines_on(cluster)
-        )
-    return words.system_or_vm_count_text("systems", blueprint.workloads)
+def _system_total_text(briefing: Briefing, words: Words) -> str:
+    """Return the number of systems, or those of listed and of added VMs, as the text has them."""
+    total = words.system_or_vm_count_text("systems", briefing.blueprint.workloads)
+    added = sum(system.added for system in briefing.systems)
+    if added and words.counts_vms_instead_of_systems:
+        return words.text("systems.with-added", vms=total, count=f"{added:,}")
+    return total
 
 
 def _host_total_text(blueprint: Blueprint, words: Words) -> str:
@@ -173,7 +174,7 @@ def _host_total_text(blueprint: Blueprint, words: Words) -> str:
 def architecture_label(briefing: Briefing, words: Words) -> Label:
     """Return the title that describes a design: its hosts, sites, systems and copies."""
     blueprint = briefing.blueprint
-    systems, hosts = _system_total_text(blueprint, words), _host_total_text(blueprint, words)
+    systems, hosts = _system_total_text(briefing, words), _host_total_text(blueprint, words)
     if not hosts:
         return words.label_for_wording_key("headline.uncounted", systems=systems)
     figures = {"systems": systems, "hosts": hosts}

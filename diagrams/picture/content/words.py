@@ -124,12 +124,11 @@ class Words:
         """Return a text that counts the systems of some workloads.
 
         An imported workload may hold several systems. If the picture counts VMs instead, the text
-        counts those that run at each workload's own site.
+        counts the listed ones, as the documents do, without those that the design adds.
         """
         if self.counts_vms_instead_of_systems:
-            return self.singular_or_plural_text(
-                f"{key}.vms", sum(map(self._running_vm_count_at_workloads_site, workloads))
-            )
+            listed = (self._blueprint.workloads[name].stated_members for name in workloads)
+            return self.singular_or_plural_text(f"{key}.vms", sum(map(len, listed)))
         return self.singular_or_plural_text(
             key, sum(len(self.system_names_of_workloads([name])) for name in workloads)
         )
@@ -139,11 +138,6 @@ class Words:
         return self.singular_or_plural_text(
             "vms", sum(vm.certain and not vm.is_replica for vm in machines)
         )
-
-    def _running_vm_count_at_workloads_site(self, name: str) -> int:
-        workload, clusters = self._blueprint.workloads[name], self._blueprint.clusters
-        running = (vm for vm in workload.machines if vm.certain and not vm.is_replica)
-        return sum(clusters[vm.cluster].site == workload.site for vm in running)
 
     def recovery_way_label(self, way: Way, providers: Iterable[str] = ()) -> Label:
         """Return the label of a way of recovery, worded as in the table of what happens."""
