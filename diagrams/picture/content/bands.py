@@ -149,7 +149,9 @@ def _band_on_home_cluster(key: int, group: SystemClass, blueprint: Blueprint, wo
         home=traits.cluster,
         workloads=workloads,
         machines=(*running, *replicas),
-        names=words.band_label("names" if is_whole else "names.part", names, workloads),
+        names=words.band_label(
+            "names" if is_whole else "names.part", names, workloads, {traits.cluster}
+        ),
         line=words.label_for_wording_key(
             "method.guest-clusters" if has_several else f"method.{traits.method}"
         ),

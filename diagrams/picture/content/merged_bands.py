@@ -111,7 +111,12 @@ def _merged_band(bands: Sequence[Band], words: Words) -> Band:
         home=first.home,
         workloads=tuple(dict.fromkeys(name for band in bands for name in band.workloads)),
         machines=machines,
-        names=words.band_label("names", names, dict.fromkeys(vm.workload for vm in machines)),
+        names=words.band_label(
+            "names",
+            names,
+            dict.fromkeys(vm.workload for vm in machines),
+            {band.home for band in bands},
+        ),
         line=value_if_all_equal_else(
             (band.line for band in bands), words.label_for_wording_key("method.various")
         ),

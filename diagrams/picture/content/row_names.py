@@ -13,7 +13,7 @@ from knowledge.briefing.grouping import group_by_key
 def bands_told_apart(bands: Iterable[Band], words: Words) -> dict[int, Band]:
     """Return a page's bands by key. Those that would fold to the same tiers also name a system."""
     named = {band.key: band for band in bands}
-    folded = ((band.names.by_tier[-1], band) for band in named.values() if band.names.by_tier)
+    folded = ((band.names.tiers, band) for band in named.values() if band.names.by_tier)
     for tiers, alike in group_by_key(folded).items():
         rows = group_by_key(((band.home, band.workloads), band) for band in alike)
         if len(rows) == 1:

@@ -143,7 +143,8 @@ def _merge_stacked_bands(bands: Sequence[Band], words: Words) -> Band:
     )
     if band.workloads:
         names = words.system_names_of_workloads(band.workloads)
-        band = replace(band, names=words.band_label("names", names, band.workloads))
+        homes = {equal.home for equal in bands}
+        band = replace(band, names=words.band_label("names", names, band.workloads, homes))
     if band.route:
         total = copy_count_chip(len(band.machines), band.total.state, band.route, words)
         return replace(band, total=total, members=())

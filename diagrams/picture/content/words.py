@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -28,6 +28,8 @@ class Label:
     values: tuple[tuple[str, object], ...] = ()
     by_tier: tuple[str, ...] = ()
     """What stands for the names if they do not all fit, the longest text first."""
+    tiers: str = ""
+    """The tiers of the names in short, whether or not these are all the systems of the tiers."""
 
     def __str__(self) -> str:
         return self.text_with_names_and_rest_counted(self.names)
@@ -86,18 +88,41 @@ class Words:
         """Return a label that is only a list of names."""
         return self.label_for_wording_key("names", names)
 
-    def band_label(self, key: str, names: Iterable[str], workloads: Iterable[str]) -> Label:
-        """Return the label of a band. If it is folded, a system without a tier keeps its name."""
+    def band_label(
+        self, key: str, names: Iterable[str], workloads: Iterable[str], homes: Set[str]
+    ) -> Label:
+        """Return the label of a band that stands for the VMs of some workloads on ``homes``.
+
+        If it is folded, a system without a tier keeps its name, and a tier that has further VMs
+        is called a part.
+        """
         label, blueprint = self.label_for_wording_key(key, names), self._blueprint
         ranked = sorted((blueprint.workloads[name] for name in workloads), key=criticality_sort_key)
         tier_of = {workload.name: tier_name(blueprint, workload) for workload in ranked}
         if len(label.names) == 1 or not any(tier_of.values()):
             return label
         others = self.system_names_of_workloads(name for name in tier_of if not tier_of[name])
-        tiers = self.label_of_names_only([*filter(None, tier_of.values()), *others])
-        counted = self.text("names.tiers", name=str(tiers), count=len(label.names))
-        texts = (counted, *tiers.texts_with_ever_fewer_names())
-        return replace(label, by_tier=texts[1:] if self.counts_vms_instead_of_systems else texts)
+        tiers = list(dict.fromkeys(filter(None, tier_of.values())))
+        titles = [self._tier_or_part_of_it(tier, tier_of.keys(), homes) for tier in tiers]
+        folded = self.label_of_names_only([*titles, *others])
+        counted = self.text("names.tiers", name=str(folded), count=len(label.names))
+        texts = (counted, *folded.texts_with_ever_fewer_names())
+        *_, shortest = self.label_of_names_only([*tiers, *others]).texts_with_ever_fewer_names()
+        return replace(
+            label,
+            by_tier=texts[1:] if self.counts_vms_instead_of_systems else texts,
+            tiers=shortest,
+        )
+
+    def _tier_or_part_of_it(self, tier: str, workloads: Set[str], homes: Set[str]) -> str:
+        """Return a tier's bare name only if these workloads on ``homes`` are all of its VMs."""
+        blueprint = self._blueprint
+        is_whole = all(
+            name in workloads and vm.cluster in homes
+            for name in blueprint.workloads_by_tier[tier]
+            for vm in blueprint.workloads[name].stated_members
+        )
+        return tier if is_whole else self.text("names.part", name=tier)
 
     def system_names_of_workloads(self, workloads: Iterable[str]) -> tuple[str, ...]:
         """Return the names of the systems of some workloads."""

@@ -44,6 +44,31 @@ def ink_and_fill_of_band(band: Band) -> Colours:
     return colours_and_icon_of_method(band.method, is_replicated=band.is_copied)[0]
 
 
+def bands_folded_alike(ends: Sequence[tuple[Band, Rect, Frame]]) -> list[Band]:
+    """Return the bands of the same systems on a page, so that all or none are named by tier.
+
+    The cards differ in width, so each band alone might choose another name.
+    """
+    foldable = [end for end in ends if end[0].names.by_tier]
+    lines = [(_lines_of_names(*end)[0], end[0].names.by_tier) for end in foldable]
+    shared = slice(0)
+    if lines and all(line in texts for line, texts in lines):
+        shared = slice(max(texts.index(line) for line, texts in lines), None)
+    return [
+        replace(band, names=replace(band.names, by_tier=band.names.by_tier[shared]))
+        for band, _, _ in ends
+    ]
+
+
+def _room_for_names(band: Band, frame: Frame) -> float:
+    return frame.column.band_text_width - _MARK * len(band.warning_mark_kinds)
+
+
+def _lines_of_names(band: Band, rect: Rect, frame: Frame) -> list[str]:
+    room = _room_for_names(band, frame)
+    return band_names_in_one_or_two_lines(band.names, room, may_wrap=rect.height >= _THREE_LINES)
+
+
 def draw_band(
     canvas: Canvas, band: Band, rect: Rect, card: Card, frame: Frame, words: Words
 ) -> Rect | None:
@@ -58,8 +83,7 @@ def draw_band(
     if band.standing in (Standing.NOT_MET, Standing.AT_RISK):
         stroke, pen = RED, 3
     column, y = frame.column, rect.centre[1]
-    room = column.band_text_width - _MARK * len(band.warning_mark_kinds)
-    lines = band_names_in_one_or_two_lines(band.names, room, may_wrap=rect.height >= _THREE_LINES)
+    room, lines = _room_for_names(band, frame), _lines_of_names(band, rect, frame)
     top = y - 12 * len(lines)
     with canvas.part("band", str(band.key), len(band.machines), key=rect):
         canvas.draw_shape_in_rect(rect, fill, stroke, pen)

@@ -8,12 +8,12 @@ from dataclasses import replace
 from diagrams import icons
 from diagrams.canvas import CLEAR, EDGE, MUTED, RAIL, STEEL, WIDTH, Canvas, Rect, Shape, Stroke
 from diagrams.measure import estimated_text_width
-from diagrams.picture.content.model import LOST, NEEDS_SITE, Headline, Link, State, Topology
+from diagrams.picture.content.model import LOST, NEEDS_SITE, Band, Headline, Link, State, Topology
 from diagrams.picture.content.row_names import band_as_repeat, bands_told_apart
 from diagrams.picture.content.siblings import cards_without_repeated_site_details
 from diagrams.picture.content.words import Label, Words
 from diagrams.picture.drawing import marks
-from diagrams.picture.drawing.bands import draw_band, ink_and_fill_of_band
+from diagrams.picture.drawing.bands import bands_folded_alike, draw_band, ink_and_fill_of_band
 from diagrams.picture.drawing.cards import (
     RAIL_LEVEL,
     draw_card_outline_and_head,
@@ -31,6 +31,7 @@ from diagrams.picture.drawing.storage import (
     draw_overview_storage_cables,
     draw_storage_of_card,
 )
+from diagrams.picture.layout.frames import Frame
 from diagrams.picture.layout.page import Page, PlacedCard, PlacedRow
 from diagrams.picture.layout.slots import (
     ASIDE,
@@ -46,6 +47,7 @@ from diagrams.picture.layout.slots import (
     TITLE,
     label_text_with_names_that_fit,
 )
+from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.standing import Standing
 
 _EQUIPMENT = (
@@ -156,18 +158,35 @@ def _draw_bands_and_arrows(
     """Draw the bands and their arrows; return the shared disks of each card by workload."""
     frames = {placed.key: placed.frame for placed in page.cards}
     disks: dict[str, dict[str, Rect]] = {}
-    bands = bands_told_apart((topology.bands[key] for key in page.band_keys), words)
-    drawn: set[int] = set()
+    bands = _named_bands_by_outline(topology, page, frames, words)
     for row in page.rows:
-        for key, rect in zip(row.bands, row.rects, strict=True):
-            band = band_as_repeat(bands[key], words) if key in drawn else bands[key]
-            drawn.add(key)
+        for rect in row.rects:
+            band = bands[rect]
             card, frame = topology.cards[band.card], frames[band.card]
             if disk := draw_band(canvas, band, rect, card, frame, words):
                 disks.setdefault(card.key, {}).update(dict.fromkeys(band.workloads, disk))
         if len(row.bands) > 1:
             _draw_copy_arrow_of_row(canvas, topology, row)
     return disks
+
+
+def _named_bands_by_outline(
+    topology: Topology, page: Page, frames: Mapping[str, Frame], words: Words
+) -> dict[Rect, Band]:
+    """Return the bands of a page, named so that rows differ and the ends of an arrow agree."""
+    bands = bands_told_apart((topology.bands[key] for key in page.band_keys), words)
+    ends: list[tuple[Band, Rect, Frame]] = []
+    seen: set[int] = set()
+    for row in page.rows:
+        for key, rect in zip(row.bands, row.rects, strict=True):
+            band = band_as_repeat(bands[key], words) if key in seen else bands[key]
+            seen.add(key)
+            ends.append((band, rect, frames[band.card]))
+    return {
+        rect: band
+        for alike in group_by_key(((end[0].home, end[0].workloads), end) for end in ends).values()
+        for (_, rect, _), band in zip(alike, bands_folded_alike(alike), strict=True)
+    }
 
 
 def draw_recovery_texts_beside_bands(
