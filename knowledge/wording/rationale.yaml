@@ -107,7 +107,7 @@ assumed.round_trip.more: {en: "The round trip between the sites takes more than 
 assumed.connected.yes: {en: "The hosts of the sites can reach each other.", ja: "各サイトのホストは、相互に通信できる。"}
 assumed.trust.same-domain: {en: "The hosts of all sites belong to one domain.", ja: "各サイトのホストは、同じドメインに参加する。"}
 assumed.host_trust.same-domain: {en: "All hosts belong to one domain.", ja: "すべてのホストは、同じドメインに参加する。"}
-assumed.host_processors.same: {en: "All hosts have processors of one vendor and generation.", ja: "ホストのプロセッサは、メーカーも世代も同じである。"}
+assumed.host_processors.same: {en: "The hosts of each cluster have processors of one vendor and generation.", ja: "同じクラスター内のホストは、プロセッサのメーカーと世代が同じである。"}
 assumed.host_partners.yes: {en: "There are at least two hosts of each processor vendor.", ja: "ホストは、プロセッサのメーカーごとに 2 台以上ある。"}
 assumed.standing.no: {en: "The hosts are newly built.", ja: "ホストは新規に構築する。"}
 assumed.adapters.no-limit: {en: "Each host can get as many network ports as it needs.", ja: "各ホストには、必要な数の NIC ポートを搭載できる。"}
