@@ -12,8 +12,8 @@ from facts.sections.prices import Kind
 from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
 from knowledge.briefing.emphasis.audience import must_customer_confirm_default
-from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.subjects import premises
+from knowledge.briefing.subjects.free_ports import FreePorts, free_ports_needed_by_site
 from knowledge.briefing.subjects.separation import vms_kept_apart
 from knowledge.decisions import WISHES, decisions_for_subject_kind
 from knowledge.estate.assessment.checks.assumed_changes import links_with_assumed_load
@@ -22,7 +22,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.choices import built_choice_for_decision
 from knowledge.estate.blueprint.machine_set import MachineSet, machine_set_from_vms
-from knowledge.estate.blueprint.model import Blueprint, Event, Machine, Workload
+from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.blueprint.parts import Duty, PartKind
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.iscsi_disks import sites_assuming_no_guest_iscsi
@@ -61,6 +61,10 @@ class Premise(StrEnum):
     WITNESS_PATH = "witness-path"
     EXISTING_ASSURANCE = "existing-assurance"
     UPS = "ups"
+    NLB = "nlb"
+    SESSIONS_END = "sessions-end"
+    OUTSIDE_BROKER = "outside-broker"
+    REPOSITORY_NOT_ORDERED = "repository-not-ordered"
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,7 +91,7 @@ class TypicalSizes:
     questions: tuple[str, ...]
 
 
-Statement = Default | Premise | GuessedProduct | TypicalSizes
+Statement = Default | Premise | GuessedProduct | TypicalSizes | FreePorts
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,11 +170,13 @@ def _collect_assumptions(advice: Advice) -> tuple[Assumption, ...]:
         _assumed_limits_and_releases,
         _deployment_assumptions,
         _stateless_workload_assumptions,
+        _load_sharing_assumptions,
         _presumed_redundant_vm_assumptions,
         _backup_method_assumptions,
         _assumptions_used_by_rules,
         _iscsi_and_isolation_assumptions,
         _sizing_assumptions,
+        _existing_switch_assumptions,
         _ordered_licence_assumptions,
         _licences_presumed_owned,
         _guessed_product_assumptions,
@@ -233,7 +239,7 @@ def _guessed_vms_unless_whole_workloads(
         concerned = machine_set_from_vms(blueprint, vms_kept_apart(blueprint).lookalikes)
     elif isinstance(statement, GuessedProduct):
         concerned = machine_set_from_vms(
-            blueprint, _machines_by_guessed_product(blueprint)[statement.product]
+            blueprint, premises.machines_by_guessed_product(blueprint)[statement.product]
         )
     else:
         return None
@@ -299,6 +305,17 @@ def _stateless_workload_assumptions(advice: Advice) -> Iterator[_Found]:
         is_assumed = resolved_answers_of(advice).workloads[name][question].status == ASSUMED
         if not workload.stateful and (is_assumed or advice.is_proposed("workload", name, question)):
             yield Affects.METHODS, _KEEPS_NO_DATA, "workload", name
+
+
+def _load_sharing_assumptions(advice: Advice) -> Iterator[_Found]:
+    """Yield what the failover of farms and of pools of session hosts relies on."""
+    blueprint = blueprint_of(advice)
+    for name in premises.workloads_with_unspecified_nlb(blueprint):
+        yield Affects.METHODS, Premise.NLB, "workload", name
+    for name in premises.session_host_pools(blueprint):
+        yield Affects.METHODS, Premise.SESSIONS_END, "workload", name
+        if not premises.lists_connection_broker(blueprint):
+            yield Affects.METHODS, Premise.OUTSIDE_BROKER, "workload", name
 
 
 def _presumed_redundant_vm_assumptions(advice: Advice) -> Iterator[_Found]:
@@ -368,10 +385,14 @@ def _should_list_default_used_by_rule(
 
 
 def _backup_method_assumptions(advice: Advice) -> Iterator[_Found]:
+    items = assessment_of(advice).order_items
+    with_new_repository = {item.site for item in items if item.kind is Kind.BACKUP_STORE}
     for site in sorted(blueprint_of(advice).workloads_by_site):
         answer = resolved_answers_of(advice).sites[site]["machine_backup"]
         if answer.status == ASSUMED and not answer.proposed:
             yield Affects.BACKUP, Default(answer.question.id, answer.value), "site", site
+            if site not in with_new_repository:
+                yield Affects.BACKUP, Premise.REPOSITORY_NOT_ORDERED, "site", site
 
 
 def _iscsi_and_isolation_assumptions(advice: Advice) -> Iterator[_Found]:
@@ -408,6 +429,11 @@ def _sizing_assumptions(advice: Advice) -> Iterator[_Found]:
             yield Affects.SIZES, TypicalSizes(questions), "workload", name
     for link in links_with_assumed_load(blueprint, assessment_of(advice).lines):
         yield Affects.SIZES, Premise.DAILY_CHANGE, "site", link.source
+
+
+def _existing_switch_assumptions(advice: Advice) -> Iterator[_Found]:
+    needed = free_ports_needed_by_site(blueprint_of(advice), assessment_of(advice).capacities)
+    return ((Affects.SIZES, ports, "site", site) for site, ports in needed.items())
 
 
 def _ordered_licence_assumptions(advice: Advice) -> Iterator[_Found]:
@@ -449,19 +475,9 @@ def _licences_presumed_owned(advice: Advice) -> Iterator[_Found]:
 
 
 def _guessed_product_assumptions(advice: Advice) -> Iterator[_Found]:
-    for product, machines in _machines_by_guessed_product(blueprint_of(advice)).items():
+    for product, machines in premises.machines_by_guessed_product(blueprint_of(advice)).items():
         statement = GuessedProduct(product, len(machines))
         yield from ((Affects.LICENCES, statement, "workload", vm.workload) for vm in machines)
-
-
-def _machines_by_guessed_product(blueprint: Blueprint) -> dict[str, list[Machine]]:
-    """Return the VMs whose product is in doubt, by that product."""
-    return group_by_key(
-        (workload.product, vm)
-        for workload in blueprint.workloads.values()
-        for vm in workload.stated_members
-        if _is_product_guessed(blueprint, workload, vm)
-    )
 
 
 def _guest_clusters_inferred_by_import(advice: Advice) -> Iterator[_Found]:
@@ -472,18 +488,3 @@ def _guest_clusters_inferred_by_import(advice: Advice) -> Iterator[_Found]:
         shares_disks = any("shared-disk" in vm.obstacles for vm in entity.machines)
         if shares_disks and entity.has_generated_name and workload.guest_layer == "guest-cluster":
             yield Affects.METHODS, Premise.GUEST_CLUSTER, "workload", name
-
-
-def _is_product_guessed(blueprint: Blueprint, workload: Workload, vm: Machine) -> bool:
-    """Return whether the product of a VM is only a guess.
-
-    This is so if the import doubted the product. It is also so for SQL Server in a workload with a
-    generated name, if the inventory gives the VM no group or purpose.
-    """
-    if "product" in vm.doubts:
-        return True
-    entity = blueprint.entities[workload.name]
-    if workload.product != "sql-server" or not entity.has_generated_name:
-        return False
-    listed = entity.machines[vm.number - 1 : vm.number]
-    return not any(machine.group or machine.purpose for machine in listed)

@@ -31,6 +31,7 @@ times: {en: "Actual downtime. All times are planning ranges; measure them in the
 operator: {en: "That an operator is on call and has rehearsed each manual failover.", ja: 手動フェールオーバーに必要な体制 (訓練済みの担当者の常時対応が前提)}
 licences: {en: "Licence terms. Have the reseller confirm them before ordering.", ja: ライセンス条件 (発注前に販売店に確認する)}
 others: {en: "Backup products, security and access rights, and performance tuning.", ja: バックアップ製品の選定、セキュリティとアクセス権、性能調整}
+others-and-move: {en: "Moving or converting VMs, backup products, security and access rights, and performance tuning.", ja: 仮想マシンの移行と変換、バックアップ製品の選定、セキュリティとアクセス権、性能調整}
 column.whom: {en: Applies to, ja: 対象}
 risks: {en: "The risks that remain are listed {table}.", ja: "本設計に残るリスクを表 {table} に示す。"}
 everybody: {en: "All", ja: "全体"}
@@ -40,10 +41,24 @@ sql-developer: {en: "SQL Server for development and test uses the Developer edit
 sql-standard: {en: "The Standard edition of SQL Server is enough.", ja: "SQL Server のエディションは Standard である。"}
 self-contained: {en: "The systems that must run while the WAN link is down need nothing at another site or on the internet.", ja: "回線断の間も稼働させるシステムは、他のサイトやインターネットに依存しない。"}
 lookalikes: {en: "VMs that differ only in their number may share the load, so they are spread over the hosts. No failover is assumed.", ja: "番号だけが異なる仮想マシンは、負荷を分担している可能性があるため、複数のホストに分散して配置する。障害時のフェールオーバーは見込まない。"}
-typical: {en: "The role's typical values are right for {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
+typical: {en: "The sizing uses typical values for the {what}.", ja: "{what}は、役割ごとの目安の値とする。"}
 guest-cluster: {en: "VMs that share a disk in the inventory form one guest cluster.", ja: "インベントリでディスクを共有している仮想マシンは、1 つのゲスト クラスターを構成している。"}
 one-domain: {en: "Redundant domain controllers serve one domain.", ja: "冗長化したドメイン コントローラーは同一ドメインに属する。"}
 witness-path: {en: "The network path to the cloud or remote witness does not run through a VM of the cluster, such as a virtual firewall.", ja: "クラウドや他拠点のクォーラム監視へは、クラスター上の仮想マシン (仮想ファイアウォールなど) を経由せずに接続できる。"}
 existing-assurance: {en: "The existing SQL Server licences have Software Assurance.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。"}
-existing-assurance.cost: {en: "The existing SQL Server licences have Software Assurance; without it, this design needs {cores} more core licences.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。付いていない場合は、{cores} コア分の追加が必要である。"}
+without-assurance.owned: {en: "Without it, they must cover {owned}.", ja: "付いていない場合は、{owned}分を保有している必要がある。"}
+without-assurance.ordered: {en: "Without it, {ordered} must be ordered.", ja: "付いていない場合は、{ordered}分の調達が必要である。"}
+without-assurance.owned-and-ordered: {en: "Without it, they must cover {owned}, and another {ordered} must be ordered.", ja: "付いていない場合は、{owned}分を保有したうえで、設計全体で{ordered}分を調達する必要がある。"}
+without-assurance.uncounted: {en: "Without it, {editions} core licences are needed; their number is unknown until the hosts and VMs are sized.", ja: "付いていない場合は、{editions}のコア ライセンスが必要である。数量は、ホストと仮想マシンの構成が決まるまで算定できない。"}
+cores: {en: "{n} {edition} cores", ja: "{edition} {n} コア"}
 ups: {en: "A UPS, which is not in the order list, allows an orderly shutdown.", ja: "停電時は、UPS (調達品には含まない) により安全に停止できる。"}
+nlb: {en: "The load is balanced by NLB, which is deprecated from Windows Server 2025.", ja: "負荷分散には NLB (Windows Server 2025 以降は非推奨) を使用する。"}
+sessions-end: {en: "It is acceptable that sessions on a failed host end and unsaved work is lost.", ja: "障害が発生したホスト上のセッションが終了し、未保存の作業内容が失われることを許容する。"}
+outside-broker: {en: "Users reconnect through an RD Connection Broker, which this design does not include.", ja: "再接続に必要な RD 接続ブローカーは、別途用意する。"}
+repository-not-ordered: {en: "The on-site backup repository is not in the order list.", ja: "サイト内のバックアップ保存先は、調達品に含まない。"}
+free-ports: {en: "There are {switches} existing Ethernet switches, with a total of {ports} free.", ja: "既設のイーサネット スイッチは {switches} 台あり、合計で{ports}の空きがある。"}
+free-ports.one: {en: "The existing Ethernet switch has {ports} free.", ja: "既設のイーサネット スイッチには、{ports}の空きがある。"}
+ports: {en: "{n} ports at {speed}", ja: "{speed} × {n} ポート"}
+ports.one: {en: "1 port at {speed}", ja: "{speed} × 1 ポート"}
+ports.open-speed: {en: "a speed to be confirmed", ja: 速度未定}
+ports.at-least: {en: "at least {ports}", ja: "{ports}以上"}

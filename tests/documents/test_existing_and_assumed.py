@@ -12,7 +12,7 @@ from documents.writing.context import Context
 from facts.sections.prices import Kind
 from knowledge.briefing.assumptions import Premise, assumptions_for
 from knowledge.briefing.subjects.additions import additions_to_existing_hosts
-from knowledge.briefing.subjects.premises import sql_cores_saved_by_assurance
+from knowledge.briefing.subjects.premises import sql_cores_without_assurance
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.utilisation import percent_used_before_growth
@@ -85,7 +85,9 @@ def test_we_advise_against_a_guest_cluster_unless_it_is_needed(rto, is_opposed):
 def test_assurance_on_existing_licences_is_listed_with_what_it_saves():
     advice = advised(f"{SQL}, {REPLICA}", site=EXISTING)
     assert Premise.EXISTING_ASSURANCE in assumed(advice)
-    assert sql_cores_saved_by_assurance(blueprint_of(advice)) == 4, "the vCPUs of the replica"
+    cores = sql_cores_without_assurance(blueprint_of(advice))
+    assert cores.ordered == {"standard": 4}, "the vCPUs of the replica"
+    assert cores.owned == {"standard": 3 * 4}, "the VM on each host that may run it"
     answered = advised(f"{SQL}, {REPLICA}", site=EXISTING, design="software_assurance: {sql: yes}")
     assert Premise.EXISTING_ASSURANCE not in assumed(answered)
 

@@ -80,7 +80,7 @@ def test_correcting_one_size_leaves_the_others_typical():
     assert size_questions_still_at_preset(design.workloads[0]) == SIZES
     design = parse(write(with_answers_at_place(design, place, {"disk_gb": 6000}))).design
     text = report(advise(replace(design, sites=(Entity("Site 1", SITE),)), AS_OF), "en")
-    assert assumed(text, "typical values are right for vCPUs and memory.") == ["All"]
+    assert assumed(text, "The sizing uses typical values for the vCPUs and memory.") == ["All"]
     assert "6,000 (typical: vCPUs and memory)" in chapter(text, "Appendix: the VMs")
     memory = design.workloads[0].answers["memory"]
     assert (

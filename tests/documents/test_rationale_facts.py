@@ -141,7 +141,7 @@ def test_the_sizes_of_another_role_are_not_called_typical():
     dc = f"  - {{name: DC, site: S, product: ad-domain-controller, {of_an_application}}}"
     text = report(advised(CLUSTER % "" + dc), "en")
     assert "typical values" not in chapter(text, "1. Summary")
-    assert "typical values are right for vCPUs." in text  # a controller starts with 2 as well
+    assert "uses typical values for the vCPUs." in text  # a controller starts with 2 as well
 
 
 def test_the_scope_says_for_whom_machines_are_added():

@@ -2,11 +2,35 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 
-from knowledge.estate.blueprint.model import Blueprint
+from facts.design import Entity
+from facts.question_bank import UNKNOWN
+from knowledge.briefing.grouping import group_by_key
+from knowledge.estate.blueprint.listed import lacks_figures_to_size_hosts
+from knowledge.estate.blueprint.model import Blueprint, Machine, Workload
 from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
-from knowledge.estate.licensing.sql import paid_instances_by_cluster, sql_licences_to_order
+from knowledge.estate.licensing.sql import (
+    cheapest_licensing,
+    paid_instances_by_cluster,
+    sql_licences_to_order,
+)
+
+_NLB = "guest-nlb"
+
+
+@dataclass(frozen=True, slots=True)
+class SqlCores:
+    """SQL Server core licences by edition: those that the order takes as owned, and the new ones.
+
+    Unless ``is_counted``, sizes are missing and the figures are only lower bounds.
+    """
+
+    owned: Mapping[str, int]
+    ordered: Mapping[str, int]
+    is_counted: bool
 
 
 def counts_on_controllers_of_one_domain(blueprint: Blueprint) -> bool:
@@ -32,14 +56,88 @@ def sites_using_existing_sql_licences(blueprint: Blueprint) -> list[str]:
     return sorted(site for site in sites if "sql_licences" in blueprint.terms.for_site(site).owned)
 
 
-def sql_cores_saved_by_assurance(blueprint: Blueprint) -> int:
-    """Return how many more core licences the same VMs and hosts need without Software Assurance."""
+def sql_cores_without_assurance(blueprint: Blueprint) -> SqlCores | None:
+    """Return the core licences that the same VMs and hosts need without Software Assurance.
+
+    Return None if they are the same as with it.
+    """
     without = replace(blueprint, terms=replace(blueprint.terms, sql_assurance=False))
-    return max(0, _sql_cores_to_order(without) - _sql_cores_to_order(blueprint))
+    cores = _sql_cores_needed(without)
+    return cores if cores != _sql_cores_needed(blueprint) else None
 
 
-def _sql_cores_to_order(blueprint: Blueprint) -> int:
-    return sum(
-        sum(sql_licences_to_order(blueprint, blueprint.clusters[name], instances).cores.values())
-        for name, instances in paid_instances_by_cluster(blueprint).items()
+def _sql_cores_needed(blueprint: Blueprint) -> SqlCores:
+    owned: Counter[str] = Counter()
+    ordered: Counter[str] = Counter()
+    is_counted, assurance = True, blueprint.terms.sql_assurance
+    for name, instances in paid_instances_by_cluster(blueprint).items():
+        cluster = blueprint.clusters[name]
+        needed = cheapest_licensing(blueprint, cluster, instances, assurance=assurance)
+        new = Counter(sql_licences_to_order(blueprint, cluster, instances).cores)
+        ordered += new
+        owned += Counter(needed.cores) - new
+        is_counted &= not (needed.at_least or lacks_figures_to_size_hosts(blueprint, cluster.site))
+    return SqlCores(dict(owned), dict(ordered), is_counted)
+
+
+def workloads_with_unspecified_nlb(blueprint: Blueprint) -> list[str]:
+    """Return the workloads that use NLB although no answer or override names it."""
+    return [
+        name
+        for name, workload in blueprint.workloads.items()
+        if workload.guest_layer == _NLB and not _names_nlb(blueprint.entities[name])
+    ]
+
+
+def _names_nlb(workload: Entity) -> bool:
+    return (
+        workload.stated.get("wishes.guest_layer") == _NLB
+        or workload.stated.get("farm.mode", UNKNOWN) != UNKNOWN
+        or any(override.decision in ("guest_layer", "pair") for override in workload.overrides)
     )
+
+
+def session_host_pools(blueprint: Blueprint) -> list[str]:
+    """Return the Remote Desktop workloads whose users fail over to another session host."""
+    return [
+        name
+        for name, workload in blueprint.workloads.items()
+        if (workload.product, workload.deployment) == ("remote-desktop-session-host", "pool")
+    ]
+
+
+def lists_connection_broker(blueprint: Blueprint) -> bool:
+    """Tell whether a Remote Desktop Connection Broker is one of the workloads."""
+    return any(own.product == "remote-desktop-broker" for own in blueprint.workloads.values())
+
+
+def builds_new_platform(blueprint: Blueprint) -> bool:
+    """Tell whether some hosts are not in operation yet, so that VMs may have to move to them."""
+    return bool(blueprint.workloads) and not all(
+        cluster.existing for cluster in blueprint.clusters.values()
+    )
+
+
+def machines_by_guessed_product(blueprint: Blueprint) -> dict[str, list[Machine]]:
+    """Return the VMs whose product is in doubt, by that product."""
+    return group_by_key(
+        (workload.product, vm)
+        for workload in blueprint.workloads.values()
+        for vm in workload.stated_members
+        if _is_product_guessed(blueprint, workload, vm)
+    )
+
+
+def _is_product_guessed(blueprint: Blueprint, workload: Workload, vm: Machine) -> bool:
+    """Return whether the product of a VM is only a guess.
+
+    This is so if the import doubted the product. It is also so for SQL Server in a workload with a
+    generated name, if the inventory gives the VM no group or purpose.
+    """
+    if "product" in vm.doubts:
+        return True
+    entity = blueprint.entities[workload.name]
+    if workload.product != "sql-server" or not entity.has_generated_name:
+        return False
+    listed = entity.machines[vm.number - 1 : vm.number]
+    return not any(machine.group or machine.purpose for machine in listed)

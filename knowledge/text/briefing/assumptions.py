@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from facts.question_bank import NO_LIMIT, by_id
 from knowledge.briefing.assumptions import (
@@ -12,7 +12,8 @@ from knowledge.briefing.assumptions import (
     Premise,
     TypicalSizes,
 )
-from knowledge.briefing.subjects.premises import sql_cores_saved_by_assurance
+from knowledge.briefing.subjects.free_ports import FreePorts
+from knowledge.briefing.subjects.premises import SqlCores, sql_cores_without_assurance
 from knowledge.estate.blueprint.backup import METHOD
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.capacity.replica_changes import RANGE
@@ -46,11 +47,14 @@ def assumption_text(blueprint: Blueprint, assumption: Assumption, language: str)
         )
     if statement is Premise.DAILY_CHANGE:
         return phrase("assessment.assumed-change.statement", language, **guidance()[RANGE].values)
+    if isinstance(statement, FreePorts):
+        return _free_ports_sentence(statement, language)
+    sentence = phrase(f"limits.{statement}", language)
     if statement is Premise.EXISTING_ASSURANCE and (
-        cores := sql_cores_saved_by_assurance(blueprint)
+        cores := sql_cores_without_assurance(blueprint)
     ):
-        return phrase("limits.existing-assurance.cost", language, cores=f"{cores:,}")
-    return phrase(f"limits.{statement}", language)
+        return join_sentences((sentence, _without_assurance_sentence(cores, language)), language)
+    return sentence
 
 
 def size_question_names_text(questions: Iterable[str], language: str) -> str:
@@ -58,6 +62,37 @@ def size_question_names_text(questions: Iterable[str], language: str) -> str:
     return join_names_with_and(
         (phrase(f"scope.size.{key}", language) for key in questions), language
     )
+
+
+def _free_ports_sentence(needed: FreePorts, language: str) -> str:
+    counts = []
+    for speed, count in needed.ports:
+        key = "limits.ports.one" if count == 1 else "limits.ports"
+        label = phrase(f"order.type.{speed}" if speed else "limits.ports.open-speed", language)
+        counts.append(phrase(key, language, n=f"{count:,}", speed=label))
+    ports = join_names_with_and(counts, language)
+    if needed.at_least:
+        ports = phrase("limits.ports.at-least", language, ports=ports)
+    key = "limits.free-ports.one" if needed.switches == 1 else "limits.free-ports"
+    return phrase(key, language, switches=needed.switches, ports=ports)
+
+
+def _without_assurance_sentence(cores: SqlCores, language: str) -> str:
+    if not cores.is_counted:
+        editions = map(str.title, sorted({*cores.owned, *cores.ordered}))
+        names = join_names_with_and(editions, language)
+        return phrase("limits.without-assurance.uncounted", language, editions=names)
+    parts = {"owned": cores.owned, "ordered": cores.ordered}
+    texts = {key: _cores_by_edition_text(own, language) for key, own in parts.items() if own}
+    return phrase(f"limits.without-assurance.{'-and-'.join(texts)}", language, **texts)
+
+
+def _cores_by_edition_text(cores: Mapping[str, int], language: str) -> str:
+    texts = (
+        phrase("limits.cores", language, n=f"{count:,}", edition=edition.title())
+        for edition, count in sorted(cores.items())
+    )
+    return join_names_with_and(texts, language)
 
 
 def _assumed_default_sentence(
