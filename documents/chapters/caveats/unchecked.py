@@ -10,7 +10,9 @@ from documents.writing.markdown import bullets, escape
 from facts.sections.prices import Kind
 from facts.tiers import tier_of_workload
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.subjects.premises import builds_new_platform
 from knowledge.estate.assessment.model import Measure, Unchecked
+from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.planning.set_aside import SetAside, ignored_answers_of_advice
 from knowledge.text.sentences import capitalise_first_letter
 from knowledge.text.set_aside import ignored_answer_lines_with_name_formatter
@@ -55,7 +57,9 @@ def not_checked_section(context: Context) -> Iterator[str]:
         keys.append("access")
     if briefing.has_restore_with_known_duration:
         keys.append("backup-server")
-    keys += ["licences", "others"]
+    # Only a site that leaves vSphere gets a chapter on the move.
+    omits_move = builds_new_platform(context.blueprint) and not vsphere_migrations(context.advice)
+    keys += ["licences", "others-and-move" if omits_move else "others"]
     yield bullets([*lines, *(context.text(f"limits.{key}") for key in keys)])
 
 
