@@ -19,6 +19,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.blueprint.purchase_terms import SqlTerms
+from knowledge.estate.blueprint.today import cluster_before_planned_changes
 from knowledge.estate.licensing.cores import (
     round_up_to_core_packs,
     user_or_list_core_prices_by_edition,
@@ -269,7 +270,8 @@ def sql_licences_to_order(
         for instance in instances
         if instance.machine.origin is not Origin.PROPOSED
     ]
-    owned = cheapest_licensing(blueprint, cluster, stated, assurance=assurance)
+    today = cluster_before_planned_changes(blueprint, cluster)
+    owned = cheapest_licensing(blueprint, today, stated, assurance=assurance)
     cores = Counter(needed.cores) - Counter(owned.cores)
     upgraded = [
         own for own in instances if blueprint.terms.sql[own.machine.workload].outgrows_licences

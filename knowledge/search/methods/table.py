@@ -235,9 +235,7 @@ class MethodTable:
             method = chosen_method(blueprint_of(advice).workloads[self.name], event)
             single = event is Event.HOST and is_single_controller(advice, self.name)
             method = "application" if single else method
-            if method and _is_insufficient_not_due_to_provider(
-                self.row_on_own_merits(event, method)
-            ):
+            if method and _calls_for_other_method(self.row_on_own_merits(event, method)):
                 # what runs already is not replaced by a proposal, but a cure is recommended
                 rows = (self.row_on_own_merits(event, other) for other in OFFERED[event])
                 if suitable := [row for row in rows if row.verdict is Verdict.SUITABLE]:
@@ -442,7 +440,9 @@ class MethodTable:
         )
 
 
-def _is_insufficient_not_due_to_provider(row: Method) -> bool:
+def _calls_for_other_method(row: Method) -> bool:
+    """Tell whether the method that is built by default falls short, or is a discouraged copy."""
     # No other method cures a provider that stays down; trials only seem to, as they copy it.
     for_a_provider = row.miss is not None and row.miss.reason == Cause.PROVIDER_IS_DOWN
-    return row.verdict is Verdict.INSUFFICIENT and not for_a_provider
+    is_discouraged_copy = row.event is Event.SITE and row.verdict is Verdict.DISCOURAGED
+    return (row.verdict is Verdict.INSUFFICIENT or is_discouraged_copy) and not for_a_provider

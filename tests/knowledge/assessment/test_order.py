@@ -9,6 +9,7 @@ from knowledge.estate.assessment.evaluate import assessment_of, evaluate
 from knowledge.estate.assessment.ordering.prices import total
 from knowledge.search.proposals.variants import recommended, taken, variants
 from knowledge.text.estate.order import order_tables_by_site
+from tests.support.finished_designs import finished
 from tests.support.sized_designs import AS_OF, sized_design
 
 PAIR = {"host_count": 2, "host_cores": 16}
@@ -197,3 +198,21 @@ def test_prices_change_the_recommendation(array, inside, pooled):
     app = {"instances": 20, "tolerated": {"loss": "0 s"}}
     (cluster,) = assessed({"A": site, "APP": app}, prices).blueprint.clusters.values()
     assert (cluster.clustered, cluster.storage.kind == "s2d") == (True, pooled)
+
+
+@pytest.mark.parametrize(("assurance", "cores"), [("no", 24), ("yes", 0)])
+def test_a_host_added_to_an_existing_cluster_needs_sql_licences_without_assurance(assurance, cores):
+    """From 2022, all cores of each host that may run the VM are licensed, unless it is assured."""
+    site = {
+        "name": "A",
+        "standing": "yes",
+        "host_release": 2022,
+        "shared_storage": {"iscsi": "yes"},
+    }
+    site |= {"host_count": 2, "host_cores": 24, "host_memory": 256, "planned": {"host_count": 3}}
+    database = {"name": "DB", "site": "A", "product": "sql-server", "product_release": 2022}
+    database |= {"processors": 8, "memory": 64, "disk_gb": 500}
+    design = {"schema": 1, "software_assurance": {"sql": assurance}}
+    advice = finished(design | {"sites": [site], "workloads": [database]}, "2027-01-01")
+    items = assessment_of(advice).order_items
+    assert sum(item.count for item in items if item.kind == "sql-licence") == cores

@@ -279,7 +279,9 @@ def check_preferences(seed):
         ]
         if usable and recommendation(methods, event):
             after = table(use(methods, draw.choice(usable)), "W0")
-            assert recommendation(after, event) == recommendation(methods, event), event
+            # The advice follows the sites, and a method may bring a recovery site.
+            if len(after.advice.design.sites) == len(advice.design.sites):
+                assert recommendation(after, event) == recommendation(methods, event), event
     for topic in ("witness", "csv_file_system", "placement"):
         decision = advice.decision(topic, "Main")
         wish = (Point("site", ("Main",), f"wishes.{topic}"), draw.choice(decision.options).id)
@@ -309,7 +311,8 @@ def check_other_event(seed):
                 assert kept == present or adds_partners, (event, row.id)
 
 
-@each("seed", [*range(4), 23])  # 23: the preferred copy of Oracle brings another deployment
+# 23: the preferred copy of Oracle brings another deployment; 28: Azure is discouraged for DHCP
+@each("seed", [*range(4), 23, 28])
 def test_preferences_leave_the_recommendation(seed):
     check_preferences(seed)
 

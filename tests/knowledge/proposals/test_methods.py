@@ -335,7 +335,8 @@ def published(advice, deployment, option):
 
 
 def check_product(product, release):
-    advice = on_a_san(f"product: {product}", release)
+    # A controller outside the cluster would be the partner of a lone one.
+    advice = on_a_san(f"product: {product}", release, ", local_controller: listed")
     methods = table(advice)
     deployments = deployments_to_consider(product, "standalone") or ["none"]
     for option in ("application", "guest-cluster", "guest-nlb"):
