@@ -369,9 +369,9 @@ note.switches-alone: {en: "Switches are assumed to have up to {ports} ports.", j
 note.array-ports: {en: "The storage system needs {array} ports: {ports} for every {hosts} hosts. Have the vendor confirm that one system carries the load.", ja: "ストレージ装置には {array} ポート (ホスト{hosts}台ごとに {ports} ポート) を見込む。1 台で負荷を処理できるかどうかは、ベンダーに確認する。"}
 note.size-limit: {en: "A cluster of {hosts} hosts is at its supported limit, so further hosts need another cluster.", ja: "ホスト{hosts}台のクラスターはサポートの上限に達しているため、ホストを追加するには別のクラスターが必要である。"}
 note.size-limit.planned: {en: "A cluster of {hosts} hosts is at the size limit that we plan with, so further hosts should form another cluster.", ja: "ホスト{hosts}台のクラスターは設計上の上限に達しているため、追加するホストは別のクラスターにする。"}
-note.line-suffices: {en: "Replication to {site} needs {needed}; the specified WAN link has {stated} Mbps and is not ordered.", ja: "{site}への複製には{needed}が必要である。指定された回線 ({stated} Mbps) で足りるため、調達しない。"}
+note.line-suffices: {en: "Copying data to {site} needs {needed}; the specified WAN link has {stated} Mbps and is not ordered.", ja: "{site}へのデータ転送には{needed}が必要である。指定された回線 ({stated} Mbps) で足りるため、調達しない。"}
 note.own-line: {en: "Replication to {site} needs a new WAN link; it does not use the existing {parts}.", ja: "{site}への複製には回線を新設する。既設の{parts}は、複製には使用しない。"}
-note.line-short: {en: "Replication to {site} needs {needed} in all; the specified WAN link has only {stated} Mbps.", ja: "{site}への複製には合計{needed}が必要であるが、指定された回線は {stated} Mbps である。"}
+note.line-short: {en: "Copying data to {site} needs {needed} in all; the specified WAN link has only {stated} Mbps.", ja: "{site}へのデータ転送には合計{needed}が必要であるが、指定された回線は {stated} Mbps である。"}
 note.peak.free: {en: "Any host may come to run all Windows Server guests and replicas ({guests}), so its peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) はどのホストでも稼働しうるため、ホストあたりの最大数は{peak}台である。"}
 note.peak.memory: {en: "The {guests} Windows Server guests and replicas move freely; a host's memory limits its peak to {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) は自由に移動する。メモリ容量から、ホストあたりの最大数は{peak}台である。"}
 note.peak.fixed: {en: "Of {guests} Windows Server guests and replicas, those that do not move are assumed to be spread evenly, so a host's peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) のうち、移動しないものは均等に配置すると想定し、ホストあたりの最大数を{peak}台とする。"}
