@@ -12,6 +12,7 @@ from documents.writing.markdown import escape
 from facts.files.disk_space import terabytes_if_round_figure
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, unit_price_for_code
+from knowledge.briefing.subjects.premises import sql_cores_to_order_with_assurance
 from knowledge.estate.assessment.backup_notes import backup_notes
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
 from knowledge.estate.assessment.ordering.item import Item, merge_equal_items
@@ -28,6 +29,7 @@ from knowledge.search.proposals.candidates import (
     only_unknown_memory_prevents_two_hosts,
 )
 from knowledge.tables.storage_space import GIB, TB
+from knowledge.text.briefing.assumptions import cores_by_edition_text
 from knowledge.text.estate.machine_sets import names_for_cell
 from knowledge.text.estate.order import (
     format_money,
@@ -80,7 +82,7 @@ def purchase_summary_paragraph(context: Context) -> str:
     is_unsized = not any(vm.size.memory for own in context.workloads for vm in own.machines)
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
-    texts.append(_provisional_host_count_caveat(context))
+    texts += (_provisional_host_count_caveat(context), _saving_by_assurance_sentence(context))
     # One typical figure may have been typed, but not where a whole row was left as it came.
     if context.blueprint.terms.workloads_with_only_default_sizes:
         typical = context.blueprint.terms.typical_sizes.keys() & context.blueprint.workloads.keys()
@@ -95,6 +97,14 @@ def purchase_summary_paragraph(context: Context) -> str:
                 context.text("report.buy.adapters", site=escape(site), there=there, adapters=needed)
             )
     return context.join_sentences([*texts, _gb_to_tb_conversion_note(context)])
+
+
+def _saving_by_assurance_sentence(context: Context) -> str:
+    """Return why so many SQL Server cores are ordered, if Software Assurance would save some."""
+    if not (cores := sql_cores_to_order_with_assurance(context.blueprint)):
+        return ""
+    fewer = cores_by_edition_text(cores, context.language)
+    return context.text("front_page.buy.without-assurance", cores=fewer)
 
 
 def _provisional_host_count_caveat(context: Context) -> str:

@@ -61,6 +61,7 @@ class Premise(StrEnum):
     WITNESS_PATH = "witness-path"
     EXISTING_ASSURANCE = "existing-assurance"
     UPS = "ups"
+    STRETCHED_SUBNETS = "stretched-subnets"
     NLB = "nlb"
     SESSIONS_END = "sessions-end"
     OUTSIDE_BROKER = "outside-broker"
@@ -413,6 +414,8 @@ def _premises_of_uptime(advice: Advice) -> Iterator[_Found]:
         yield Affects.METHODS, Premise.ONE_DOMAIN, "design", ""
     for site in premises.sites_with_remote_witness(blueprint):
         yield Affects.WITNESS, Premise.WITNESS_PATH, "site", site
+    for site in dict.fromkeys(own.site for own in blueprint.clusters.values() if own.stretched):
+        yield Affects.METHODS, Premise.STRETCHED_SUBNETS, "site", site
     if blueprint.workloads:
         yield Affects.METHODS, Premise.UPS, "design", ""
 

@@ -12,12 +12,13 @@ from knowledge.briefing.choices.denied_parts import answers_without_parts
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.choices.refused_subjects import site_by_workload_refused_for_no_cluster
-from knowledge.briefing.choices.trades import trades_of
+from knowledge.briefing.choices.trades import SQL_EDITION, trades_of
 from knowledge.briefing.choices.ways_out import is_settled_in
 from knowledge.briefing.decision_kinds import Decision
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.miss_decisions import listed_refusals_and_misses
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
+from knowledge.briefing.subjects.premises import are_licensed_by_host
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.answered_conditions import (
     ASSUME,
@@ -87,9 +88,16 @@ def _collect_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
         decision
         for decision in decisions_besides_misses(advice)
         if decision.id in advice.design.own_words.replies
-        or not (isinstance(decision, kinds.Trade) and _is_part_of_miss(decision, misses))
+        or not isinstance(decision, kinds.Trade)
+        or not (_is_part_of_miss(decision, misses) or _saves_nothing(advice, decision))
     )
     return *misses, *others
+
+
+def _saves_nothing(advice: Advice, trade: kinds.Trade) -> bool:
+    """Tell whether a trade is on an edition of SQL Server that the host licences cover anyway."""
+    blueprint = assessment_of(advice).blueprint
+    return trade.topic == SQL_EDITION and are_licensed_by_host(blueprint, trade.workloads)
 
 
 def _one_for_each_cause(

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from fractions import Fraction
 from math import ceil
 
+from facts.files.disk_space import GB_IN_TB, decimal_terabytes_to_whole_gb
 from facts.hosts.memory import FOR_MACHINES, INSTALLED
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
@@ -64,7 +66,7 @@ def _changes_for_more_space(
         needed = sum(
             assessment.capacities[other.name].space.bytes_needed_with_moves[1] for other in sharing
         )
-        volumes = site_change(cluster, "volume_gb", ceil(needed / GIB))
+        volumes = site_change(cluster, "volume_gb", _space_to_provide_gb(needed, storage.kind))
         yield volumes
     pool_gb = (storage.usable_bytes or 0) // GIB
     if storage.kind == "s2d" and 0 < pool_gb < needed_gb and host.drives and host.drive_gb:
@@ -95,3 +97,10 @@ def changes_for_more_memory(cluster: Cluster, for_machines_gb: int) -> Changes:
 def round_up_to_orderable_cores(cores: int) -> int:
     """Return the smallest number of cores that a host can have and that is at least ``cores``."""
     return ceil(cores / _CORE_STEP) * _CORE_STEP
+
+
+def _space_to_provide_gb(needed_bytes: int, storage: str) -> int:
+    """Return a need rounded up to whole TB, as storage is bought; to tenths inside an S2D pool."""
+    step = Fraction(1, 10) if storage == "s2d" else Fraction(1)
+    steps = ceil(ceil(needed_bytes / GIB) / GB_IN_TB / step)
+    return decimal_terabytes_to_whole_gb(steps * step)

@@ -52,6 +52,7 @@ kept: {en: "retention of {what}", ja: "保持期間は{what}"}
 available: {en: "{what} available", ja: "使用可能量は{what}"}
 
 buy: {en: To buy, ja: 調達品}
+buy.without-assurance: {en: "Without Software Assurance or a subscription, SQL Server is licensed for every host that may run it, from 2022 as Enterprise whichever edition is installed. With either, {cores} would suffice; ask for both quotations.", ja: "ソフトウェア アシュアランスもサブスクリプションもないため、SQL Server は稼働しうる全ホスト分のライセンスが必要である (2022 以降は、導入するエディションによらず Enterprise)。いずれかがあれば{cores}で足りるため、両方の見積もりを比較する。"}
 buy.typical: {en: "For {whom}, the sizes marked in the appendix are typical values; confirm them before ordering.", ja: "{whom}のサイズのうち、付録で「目安」とした値は一般的な値である。発注前に実際の値を確認する。"}
 buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}

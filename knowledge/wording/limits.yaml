@@ -52,6 +52,7 @@ without-assurance.owned-and-ordered: {en: "Without it, they must cover {owned}, 
 without-assurance.uncounted: {en: "Without it, {editions} core licences are needed; their number is unknown until the hosts and VMs are sized.", ja: "付いていない場合は、{editions}のコア ライセンスが必要である。数量は、ホストと仮想マシンの構成が決まるまで算定できない。"}
 cores: {en: "{n} {edition} cores", ja: "{edition} {n} コア"}
 ups: {en: "A UPS, which is not in the order list, allows an orderly shutdown.", ja: "停電時は、UPS (調達品には含まない) により安全に停止できる。"}
+stretched-subnets: {en: "The subnets of the VMs span both locations.", ja: "仮想マシンのサブネットは、両方の建物に延伸する。"}
 nlb: {en: "The load is balanced by NLB, which is deprecated from Windows Server 2025.", ja: "負荷分散には NLB (Windows Server 2025 以降は非推奨) を使用する。"}
 sessions-end: {en: "It is acceptable that sessions on a failed host end and unsaved work is lost.", ja: "障害が発生したホスト上のセッションが終了し、未保存の作業内容が失われることを許容する。"}
 outside-broker: {en: "Users reconnect through an RD Connection Broker, which this design does not include.", ja: "再接続に必要な RD 接続ブローカーは、別途用意する。"}

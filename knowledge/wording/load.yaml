@@ -24,7 +24,7 @@ column.resource: {en: Resource, ja: リソース}
 column.needed: {en: Needed, ja: 必要量}
 column.available: {en: Available, ja: 使用可能量}
 column.use: {en: Use, ja: 使用率}
-column.use-with-growth: {en: "Use today → with growth", ja: "使用率 (現在 → 増加後)"}
+column.use-with-growth: {en: "Use at go-live → with growth", ja: "使用率 (稼働開始時 → 増加後)"}
 each: {en: "{whom} (each)", ja: "{whom} (それぞれ)"}
 case.host: {en: one host down, ja: ホスト 1 台停止時}
 case.hosts: {en: "{count} hosts down", ja: "ホスト {count} 台停止時"}

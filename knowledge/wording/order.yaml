@@ -65,7 +65,7 @@ name.backup-store: {en: "Backup repository", ja: "バックアップ保存先"}
 brief.backup-store: {en: "{n} of backup repository", ja: "バックアップ保存先{n}"}
 buy.unsized.backup-store: {en: "a backup repository", ja: "バックアップ保存先"}
 part.backup-store: {en: "backup repository", ja: "バックアップ保存先"}
-spec.always.backup-store: {en: "usable capacity, estimated", ja: "実効容量 (概算)"}
+spec.always.backup-store: {en: "estimated usable capacity", ja: "実効容量 (概算)"}
 detail.protected-tb: {en: "for {value} TB of data", ja: "対象データ {value} TB"}
 detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごとに取得"}
 detail.backup-hours.proposed: {en: "a backup every {value} h (proposed)", ja: "{value}時間ごとに取得 (提案)"}
@@ -320,7 +320,7 @@ witnesses: {en: "Witness shares and disks", ja: "クォーラム監視用の共�
 witnesses.about: {en: "The witnesses {table} are configured, not bought.", ja: "表 {table} のクォーラム監視は、調達品ではなく、構築時に設定する。"}
 note.backup.size: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, and {changes} TB for daily changes and logs.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB となる。"}
 note.backup.size.with-old: {en: "The repository protects {data} TB with any planned growth. Before compression, it needs {full} TB for a full backup with its merging, {changes} TB for daily changes and logs, and {old} TB for monthly and yearly full backups.", ja: "保護対象は {data} TB (増加の計画を含む) である。圧縮前の必要量は、フル バックアップとその統合用に {full} TB、日々の変更分とログに {changes} TB、月次と年次のフル バックアップに {old} TB となる。"}
-note.backup.estimate: {en: "The backup repository's capacity is an estimate, with a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "バックアップ保存先の容量は、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
+note.backup.estimate: {en: "The backup repository's capacity is an estimate, with room to merge a full backup, a compression of {ratio}:1 and {free} % free space; double it for data that does not compress.", ja: "バックアップ保存先の容量は、フル バックアップの合成用の領域を含め、圧縮率 {ratio}:1、空き容量 {free}% とした概算である。圧縮できないデータでは、2 倍の容量が必要である。"}
 note.backup.change: {en: "Where it is not specified, the daily change is taken as {percent} %, and as {database} % for databases; measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
 note.backup.longer: {en: "For {names}, monthly and yearly full backups are kept for {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
 note.backup.left-out: {en: "The repository has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}

@@ -4,6 +4,8 @@ from-to: {en: "from {was} to {now}", ja: "{was}から{now}に"}
 to: {en: "to {now}", ja: "{now}に"}
 ordered: {en: "{change}", ja: "{change}変更"}
 ordered.what: {en: "{what} {values}", ja: "{what}を{values}"}
+ordered.what.host_installed_memory: {en: "memory of each host {values}", ja: "各ホストの搭載メモリを{values}"}
+ordered.what.host_memory: {en: "memory for VMs in each host {values}", ja: "各ホストの仮想マシン用メモリを{values}"}
 ordered.upgrade: {en: "an upgrade ({what})", ja: "増強 ({what})"}
 ordered.line: {en: "the faster WAN link ({values})", ja: "回線の増速 ({values})"}
 word: {en: "“{value}”", ja: "「{value}」"}
@@ -17,7 +19,7 @@ unit.host_cores: {en: "{value} cores", ja: "{value} コア"}
 task: {en: "Change “{what}” of {who} {change}.", ja: "{who}の「{what}」を{change}変更する。"}
 done: {en: "“{what}” of {who} is changed {change}", ja: "{who}の「{what}」を{change}変更する"}
 done.and: {en: "{one} and {other}", ja: "{one}とともに、{other}"}
-done.counted: {en: "the {count} planned changes are made", ja: "計画した {count} 件の変更を実施する"}
+done.all: {en: "the planned changes are made", ja: "計画した変更を実施する"}
 task.link: {en: "Change “{what}” of the WAN link between {who} {change}.", ja: "{who}の間の回線の「{what}」を{change}変更する。"}
 done.link: {en: "“{what}” of the WAN link between {who} is changed {change}", ja: "{who}の間の回線の「{what}」を{change}変更する"}
 task.replica_mbps: {en: "Upgrade the WAN link between {who} {change}.", ja: "{who}の間の回線を{change}増速する。"}
@@ -49,6 +51,8 @@ task.wishes.pool_resiliency: {en: "Move the VMs at {who} to new S2D volumes, whi
 done.wishes.pool_resiliency: {en: "the VMs at {who} are moved to new S2D volumes", ja: "{who}の仮想マシンを新しい S2D ボリュームに移行する"}
 task.wishes.host_layer: {en: "Change how the hosts protect {who} {change}.", ja: "{who}のホスト レベルの保護方式を{change}変更する。"}
 done.wishes.host_layer: {en: "the protection of {who} by the hosts is changed {change}", ja: "{who}のホスト レベルの保護方式を{change}変更する"}
+task.deployment: {en: "Change the deployment of {who} {change}.", ja: "{who}の構成を{change}変更する。"}
+done.deployment: {en: "the deployment of {who} is changed {change}", ja: "{who}の構成を{change}変更する"}
 task.sql_edition: {en: "Change the SQL Server edition of {who} {change}.", ja: "{who}の SQL Server のエディションを{change}変更する。"}
 done.sql_edition: {en: "the SQL Server edition of {who} is changed {change}", ja: "{who}の SQL Server のエディションを{change}変更する"}
 # Page one and the build plan.

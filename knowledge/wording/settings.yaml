@@ -81,7 +81,7 @@ mirror.hosts: {en: VMs can restart in the other location only if their storage i
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}
 space: {en: "{percent} %", ja: "{percent} %"}
 space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: 状態は保存しないため、メモリ ファイルは見込まない。}
-apart: {en: on different hosts, ja: 別々のホストに配置}
+apart: {en: partners on different hosts, ja: 組ごとに別々のホストに配置}
 apart.spread: {en: spread over the hosts, ja: 複数のホストに分散して配置}
 apart.why: {en: "One host failure must not stop them together.", ja: "ホスト 1 台の障害による同時停止を防ぐ。"}
 members: {en: "{votes} with a vote (witness: {witness})", ja: "票を持つメンバーは {votes} 台、クォーラム監視は{witness}"}

@@ -60,11 +60,11 @@ single-domain-controller.one-controller.note: {en: "Its failure stops sign-in.",
 single-domain-controller.two-controllers: {en: "Two domain controllers.", ja: "2 台とする。"}
 single-domain-controller.two-controllers.note: {en: "Sign-in continues when one of them fails.", ja: "1 台が故障しても、認証を継続できる。"}
 all-controllers-inside: {en: A domain controller outside the cluster, ja: クラスター外のドメイン コントローラー}
-all-controllers-inside.inside: {en: "Do without.", ja: "クラスター外には置かない。"}
+all-controllers-inside.inside: {en: "None outside the cluster.", ja: "クラスター外には置かない。"}
 all-controllers-inside.inside.note: {en: "Nobody can sign in while the cluster is down.", ja: "クラスターの停止中は認証できない。"}
-all-controllers-inside.small-server: {en: "One on a new small server.", ja: "小型サーバーを購入して 1 台置く。"}
+all-controllers-inside.small-server: {en: "Add one on a new small server.", ja: "小型サーバーを購入して 1 台置く。"}
 all-controllers-inside.small-server.note: {en: "It needs its own Windows Server licence.", ja: "専用の Windows Server ライセンスが必要である。"}
-all-controllers-inside.second-site: {en: "One more as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
+all-controllers-inside.second-site: {en: "Add one as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
 all-controllers-inside.second-site.note: {en: "It needs no server of its own.", ja: "専用のサーバーは不要である。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
 all-controllers-inside.owned.note: {en: "No server is ordered for it.", ja: "サーバーの購入は不要である。"}

@@ -86,7 +86,7 @@ needs-disks: {en: Needs shared storage., ja: 共有ストレージが必要で�
 write-order: {en: "These hosts always keep it.", ja: "本設計のホストでは、常に保持される。"}
 combined: {en: "shared disks and two layers of clusters are harder to run, so we advise against it", ja: "共有ディスクと二層のクラスターは運用が複雑なため、本書では推奨しない"}
 combined.other-view: {en: "Microsoft does recommend the combination.", ja: "ただし、Microsoft は併用を推奨している。"}
-adds.nothing: {en: adds no VM, ja: 追加の構成が不要}
+adds.nothing: {en: adds no VM, ja: 仮想マシンの追加は不要}
 adds.nothing.unneeded: {en: "adds no VM, but needs more set-up than the requirement calls for", ja: "仮想マシンの追加は不要だが、要件を満たすうえでは必要ない"}
 adds.machines: {en: "{vms}", ja: "仮想マシン{vms}"}
 adds.more-machines: {en: further VMs, ja: 仮想マシン}
@@ -195,7 +195,7 @@ copy.in-both-places.with: {en: "a server in each location; {what}", ja: "両方�
 copy.in-both-places: {en: "a server in each location", ja: "両方の建物にサーバーを配置"}
 copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元する。"}
 copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "データ損失は最大{time}である。"}
-copy.backup.unassessed: {en: "No requirement covers this, so the restore time is not assessed.", ja: "要件がないため、復元時間は評価していない。"}
+copy.backup.unassessed: {en: "No requirement covers this, so neither the restore time nor the hosts for it are assessed.", ja: "要件がないため、復元時間と復元先の容量は評価していない。"}
 variants.array:
   en: Where a site has a storage system, all its hosts depend on it, so it needs redundant controllers and power supplies.
   ja: ストレージ装置を使用するサイトでは、全ホストで 1 台を共用するため、コントローラーと電源を冗長化した機種が必要である。

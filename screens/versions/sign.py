@@ -26,7 +26,8 @@ def show_signing_form() -> bool:
     if undecided := open_decision_lines(state.current_advice(), current_language()):
         heading = ui_text("deciding.still-open", count=len(undecided))
         st.warning("\n- ".join([heading, *map(escaped, undecided)]))
-    with st.form("sign", border=False):
+    # Enter after the first field would sign without the signer.
+    with st.form("sign", border=False, enter_to_submit=False):
         name, signer = (
             st.text_input(
                 ui_text(f"screens.versions.{field}"), key=f"sign-{field}", max_chars=MAX_NAME_LENGTH

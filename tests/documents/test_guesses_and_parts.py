@@ -56,7 +56,7 @@ def test_like_named_vms_are_an_assumption_until_they_are_confirmed():
     assert assumed(guessed, "may share the load") == ["web1 and web2"]
     confirmed = report(advised(*machines, shares_load="yes"), "en")
     (row,) = settings(confirmed, "apart")
-    assert row["Value"].startswith("web1 and web2: on different hosts")
+    assert row["Value"].startswith("web1 and web2: partners on different hosts")
     assert assumed(confirmed, "may share the load") == []
 
 

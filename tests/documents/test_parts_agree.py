@@ -5,6 +5,7 @@ import re
 import pytest
 
 from documents.report import report
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from tests.support.finished_designs import finished
 from tests.support.rationale import chapter, rows
@@ -22,14 +23,14 @@ DIRECTORY = {
 EXISTING = {"standing": "yes", "host_count": 3, "shared_storage": {"fc-san": "yes"}}
 
 
-def advice_on(*workloads, site=(), has_recovery_site=True):
+def advice_on(*workloads, site=(), has_recovery_site=True, **answers):
     sites = [{"name": "Kobe", "host_release": 2022, **dict(site)}]
     links = []
     if has_recovery_site:
         sites.append({"name": "Far", "role": "dr", "host_release": 2025})
         links.append({"between": ["Kobe", "Far"], "replica_mbps": 1000})
     systems = [{"product": "other", "guest_system": 2022, **SIZE, **own} for own in workloads]
-    design = {"schema": 1, "sites": sites, "links": links, "workloads": systems}
+    design = {"schema": 1, "sites": sites, "links": links, "workloads": systems, **answers}
     return finished(design, AS_OF, propose=True)
 
 
@@ -110,3 +111,45 @@ def test_a_purpose_that_two_systems_share_names_neither():
     assumptions = rows(report(advice, "en"), "We assume")
     (release,) = (row for row in assumptions if "release is SQL Server" in row["We assume"])
     assert release["Applies to"] == "ERP and WMS01"
+
+
+def test_the_initial_replication_sends_only_replicated_vms(mixed):
+    (link,) = (own for own in assessment_of(mixed).lines if own.source == "Kobe")
+    assert link.disks_gb == pytest.approx(3 * 200 * 2**30 / 10**9)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("assurance", ["yes", "no"])
+def test_standard_is_no_saving_where_the_hosts_are_licensed_as_enterprise(assurance):
+    database = {"name": "DB", "product": "sql-server", "tolerated": {"outage": "2 min"}}
+    advice = advice_on(database, has_recovery_site=False, software_assurance={"sql": assurance})
+    summary = chapter(report(advice, "en"), "Summary")
+    is_by_host = assurance == "no"
+    assert ("of SQL Server Enterprise" in summary) is is_by_host
+    assert ("Edition of SQL Server" in summary) is not is_by_host
+    assert ("With either, 4 Standard cores would suffice" in summary) is is_by_host
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("planned", "step"), [("14 TB", "from 12 TB to 14 TB"), (12317, "from 11,175 GB to 12,317 GB")]
+)
+def test_both_ends_of_a_planned_extension_have_one_unit(planned, step):
+    site = EXISTING | {"volume_gb": "12 TB", "planned": {"volume_gb": planned}}
+    advice = advice_on({"name": "Apps"}, site=site, has_recovery_site=False)
+    assert f"disk space for VMs at Kobe {step}." in report(advice, "en")
+
+
+@pytest.mark.sweep
+def test_a_fix_extends_an_array_by_whole_terabytes():
+    site = EXISTING | {"host_cores": 16, "host_memory": 256, "volume_gb": "2 TB"}
+    advice = advice_on({"name": "Apps", "disk_gb": 3000}, site=site, has_recovery_site=False)
+    assert re.search(r"[Pp]rovide \d+ TB of disk space", report(advice, "en"))
+
+
+@pytest.mark.sweep
+def test_a_cluster_in_two_buildings_assumes_that_its_subnets_span_both(mixed):
+    site = {"witness": {"two_places": "yes"}, "places": {"round_trip": "up-to-1"}}
+    stretched = advice_on({"name": "Apps"} | DISASTER, site=site, has_recovery_site=False)
+    assert "subnets of the VMs span both locations" in report(stretched, "en")
+    assert "subnets of the VMs" not in report(mixed, "en")

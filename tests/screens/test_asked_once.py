@@ -152,7 +152,7 @@ def test_new_storage_shows_one_percentage_with_its_planned_free_space():
     assert f"Disk <b>{disk.percent_used} %" in bars
     text = report(advice, "en").replace("\xa0", " ")
     (row,) = (row for row in rows(text, "Resource", "Needed") if row["Resource"] == "Disk space")
-    assert row["Use today → with growth"].endswith(f"% → {disk.percent_used} %")
+    assert row["Use at go-live → with growth"].endswith(f"% → {disk.percent_used} %")
 
 
 def after(design, answers):

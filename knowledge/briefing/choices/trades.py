@@ -42,6 +42,7 @@ from knowledge.search.proposals.candidates import is_recovery_site, is_small_sit
 from knowledge.search.proposals.conditions import is_basic_group
 from knowledge.tables.choices import trades_by_topic
 
+SQL_EDITION = "basic-group"
 _TWO_LAYERS = "combined-clustering"
 
 
@@ -267,4 +268,4 @@ def _trade_on_sql_edition(advice: Advice) -> Iterator[Trade]:
         if _has_proposed_deployment(workload) and is_basic_group(blueprint_of(advice), workload)
     ]
     if names:
-        yield build_trade(advice, "basic-group", facts=(), workloads=names)
+        yield build_trade(advice, SQL_EDITION, facts=(), workloads=names)

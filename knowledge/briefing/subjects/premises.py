@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from facts.design import Entity
@@ -64,6 +64,28 @@ def sql_cores_without_assurance(blueprint: Blueprint) -> SqlCores | None:
     without = replace(blueprint, terms=replace(blueprint.terms, sql_assurance=False))
     cores = _sql_cores_needed(without)
     return cores if cores != _sql_cores_needed(blueprint) else None
+
+
+def sql_cores_to_order_with_assurance(blueprint: Blueprint) -> Mapping[str, int]:
+    """Return the cores by edition that Software Assurance would leave; empty if it saves none."""
+    if blueprint.terms.sql_assurance:
+        return {}
+    assured = replace(blueprint, terms=replace(blueprint.terms, sql_assurance=True))
+    fewer, present = _sql_cores_needed(assured), _sql_cores_needed(blueprint)
+    saves = sum(fewer.ordered.values()) < sum(present.ordered.values())
+    return fewer.ordered if saves and fewer.is_counted and present.is_counted else {}
+
+
+def are_licensed_by_host(blueprint: Blueprint, workloads: Iterable[str]) -> bool:
+    """Tell whether the hosts of these SQL Servers are licensed, as Enterprise for any edition."""
+    instances, assurance = paid_instances_by_cluster(blueprint), blueprint.terms.sql_assurance
+    return all(
+        name in instances
+        and cheapest_licensing(
+            blueprint, blueprint.clusters[name], instances[name], assurance=assurance
+        ).by_host
+        for name in {blueprint.workloads[workload].cluster for workload in workloads}
+    )
 
 
 def _sql_cores_needed(blueprint: Blueprint) -> SqlCores:

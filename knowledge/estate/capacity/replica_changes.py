@@ -31,6 +31,8 @@ class Sent:
     points: tuple[int, int]
     is_unsized: bool = False
     """Whether the changes are unknown, or only a lower bound from the used space."""
+    is_built_on_site: bool = False
+    """Whether the VM is installed at the other end, so that its disks are never sent."""
 
 
 def data_sent_to_copy(machine: Machine, copy: Copy | OffsiteCopy, target: Cluster) -> Sent:

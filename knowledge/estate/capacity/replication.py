@@ -8,7 +8,7 @@ from math import ceil
 
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
 from knowledge.estate.blueprint.backup import OffsiteBackup
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint
 from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.capacity.replica_changes import HOURS, RANGE, Sent, data_sent_to_copy
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_to_transfer
@@ -131,9 +131,13 @@ def replicas_by_route(blueprint: Blueprint) -> dict[tuple[str, str], Replication
     for _, workload in sorted(blueprint.workloads.items()):
         if not (copy := workload.copy):
             continue
+        has_no_data_to_seed = workload.product == CONTROLLER or not workload.stateful
         for source, target in blueprint.replication_hops(workload):
             sent_by_route.setdefault((target, source), []).extend(
-                data_sent_to_copy(vm, copy, blueprint.clusters[vm.cluster])
+                replace(
+                    data_sent_to_copy(vm, copy, blueprint.clusters[vm.cluster]),
+                    is_built_on_site=copy.is_by_application and has_no_data_to_seed,
+                )
                 for vm in workload.machines
                 if blueprint.clusters[vm.cluster].site == target
             )
@@ -177,6 +181,7 @@ def replication_over_link(
     known = [vm for vm in sent if vm.changed is not None]
     least, most = _total_changes(known, 0, 0), _total_changes(known, 1, 1)
     disks = sum(vm.disks or 0 for vm in sent)
+    first_gb = sum(vm.disks or 0 for vm in sent if not vm.is_built_on_site) / GB
     best = worst = None
     if link_mbps is not None and most is not None and least is not None:
         best, worst = Pace(least, link_mbps), Pace(most, link_mbps)
@@ -193,15 +198,15 @@ def replication_over_link(
         worst=worst,
         line_needed=needed,
         sending_mbps=needed,
-        first_copy=seconds_to_transfer(disks / GB, link_mbps)
-        if link_mbps is not None and disks
+        first_copy=seconds_to_transfer(first_gb, link_mbps)
+        if link_mbps is not None and first_gb
         else None,
         space_here=_replica_log_bytes(sent),
         space_there=(disks + points[0], disks + points[1]),
         assumed=tuple(_assumption_keys(known)),
         records=_CITED,
         least_needed=_peak_mbps_with_growth(_total_changes(known, 0, 1), growth),
-        disks_gb=disks / GB,
+        disks_gb=first_gb,
     )
 
 

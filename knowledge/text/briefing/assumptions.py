@@ -83,11 +83,12 @@ def _without_assurance_sentence(cores: SqlCores, language: str) -> str:
         names = join_names_with_and(editions, language)
         return phrase("limits.without-assurance.uncounted", language, editions=names)
     parts = {"owned": cores.owned, "ordered": cores.ordered}
-    texts = {key: _cores_by_edition_text(own, language) for key, own in parts.items() if own}
+    texts = {key: cores_by_edition_text(own, language) for key, own in parts.items() if own}
     return phrase(f"limits.without-assurance.{'-and-'.join(texts)}", language, **texts)
 
 
-def _cores_by_edition_text(cores: Mapping[str, int], language: str) -> str:
+def cores_by_edition_text(cores: Mapping[str, int], language: str) -> str:
+    """Return SQL Server core licences, such as "8 Standard cores"."""
     texts = (
         phrase("limits.cores", language, n=f"{count:,}", edition=edition.title())
         for edition, count in sorted(cores.items())

@@ -124,7 +124,8 @@ def planned_change_texts_of_item(item: Item, language: str) -> list[str]:
     what = item.change.question.label[language]
     if item.change.key.entity != "site":
         what = phrase("assessment.of", language, what=what, name=item.change.key.name)
-    return [phrase("planned.ordered.what", language, what=what, values=values)]
+    keys = (f"planned.ordered.what.{item.change.key.question}", "planned.ordered.what")
+    return [first_existing_phrase(keys, language, what=what, values=values)]
 
 
 def infrastructure_part_label(part: Part, language: str, site: Site | None = None) -> str:

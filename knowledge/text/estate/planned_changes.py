@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from facts.files import disk_space
 from facts.question_bank import Question, Value
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.blueprint.model import Blueprint
@@ -26,7 +27,15 @@ def from_to_text(change: PlannedChange, language: str) -> str:
     was = figure_with_unit_or_quoted_choice(question, change.today, language)
     if language == "en" and question.kind == "count":  # the unit is said once, unless it can differ
         was = answer_text(question, change.today, language)
+    if question.unit == disk_space.UNIT and _mix_tb_and_gb(change.today, change.value):
+        # Decimal TB beside binary GB would make the step look smaller than it is.
+        was, now = (f"{own:,} {disk_space.UNIT}" for own in (change.today, change.value))
     return phrase("planned.from-to", language, was=was, now=now)
+
+
+def _mix_tb_and_gb(*values: Value) -> bool:
+    sizes = [value for value in values if isinstance(value, int)]
+    return len({disk_space.terabytes_if_round_figure(gb) is None for gb in sizes}) > 1
 
 
 def figure_with_unit_or_quoted_choice(question: Question, value: Value, language: str) -> str:
@@ -67,10 +76,10 @@ def planned_change_instruction(
 def changes_are_done_clause(
     changes: Iterable[PlannedChange], blueprint: Blueprint, language: str
 ) -> str:
-    """Return a clause saying that the changes are made. More than two groups are only counted."""
+    """Return a clause saying that the changes are made. More than two groups are not named."""
     groups = group_identical_changes(changes)
     if len(groups) > _MAX_TOLD:
-        return phrase("planned.done.counted", language, count=len(groups))
+        return phrase("planned.done.all", language)
     clauses = (
         _change_group_as_task_or_done_text("done", alike, blueprint, language) for alike in groups
     )

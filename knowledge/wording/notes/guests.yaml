@@ -273,8 +273,8 @@ finding.farm-over-two-places:
   en: The Hyper-V hosts are in two locations. The VMs of the farm can run in both only if one subnet spans both locations; otherwise NLB works in one location only.
   ja: Hyper-V ホストが 2 か所に分かれている。ファームの仮想マシンを両方の場所で稼働させるには、1 つのサブネットを 2 か所に延伸する必要がある。延伸しない場合、NLB は一方の場所でしか機能しない。
   remedy:
-    en: Stretch the subnet, or use an external load balancer.
-    ja: サブネットを延伸するか、外部のロード バランサーを使用する。
+    en: Stretch the subnet, as this design assumes, or use an external load balancer.
+    ja: 本設計の前提どおりサブネットを延伸するか、外部のロード バランサーを使用する。
 finding.farm-too-large-for-nlb:
   name: {en: More VMs than NLB supports, ja: NLB の上限を超える台数}
   en: More than 32 VMs are allowed, but one NLB cluster supports up to 32.

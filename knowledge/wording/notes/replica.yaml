@@ -31,12 +31,12 @@ finding.replica-like-mirroring:
   en: The wiki page of 2012 compares Hyper-V Replica to SQL Server database mirroring.
   ja: 2012 年の Wiki ページは、Hyper-V レプリカを SQL Server のデータベース ミラーリングに似た機能として説明している。
 finding.replica-like-asynchronous-mirroring:
-  name: {en: A failover to the replica can lose the latest changes, ja: レプリカへの切り替えで直近の更新が失われるおそれ}
+  name: {en: Any database in a replicated VM can lose its latest changes, ja: 複製した仮想マシン内のデータベースで直近の更新が失われるおそれ}
   en: Hyper-V Replica is asynchronous, so an unplanned failover loses what was saved or committed after the last transfer.
   ja: Hyper-V レプリカは非同期のため、計画外のフェールオーバーでは、最後の転送より後に保存またはコミットした内容が失われる。
   remedy:
-    en: Plan how to enter it again; a database can use its own synchronous replication instead.
-    ja: 再入力の手順を決めておくか、データベースでは製品の同期レプリケーションを使用する。
+    en: Plan how to enter it again. Only between near sites can a database use its own synchronous replication instead.
+    ja: 再入力の手順を決めておく。サイト間が近距離であれば、製品の同期レプリケーションへの変更も検討できる。
 task.open-replica-http:
   name: {en: Open the firewall for replication (HTTP), ja: レプリケーション用のファイアウォール設定 (HTTP)}
   en: Enable the inbound rule "Hyper-V Replica HTTP Listener (TCP-In)", port 80, on every receiving host, and on the primary hosts for failing back. Check the connection with `Test-VMReplicationConnection`. The traffic is not encrypted.

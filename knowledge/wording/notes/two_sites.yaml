@@ -60,8 +60,8 @@ finding.one-place-of-two:
   en: A disaster that hits both locations, or an error that is replicated, affects all copies in this cluster.
   ja: 両方の建物に及ぶ災害や、誤操作によるデータの削除は、建物間の複製では防げない。
   remedy:
-    en: Keep a backup, and a replica at a distant site.
-    ja: バックアップと、遠隔地の複製を用意する。
+    en: Only an off-site backup or a replica at a distant site covers this.
+    ja: 遠隔地バックアップまたは遠隔地への複製で備える。
 finding.validation-of-asymmetric-storage:
   name: {en: Expected errors in cluster validation, ja: 検証で想定されるエラー}
   en: Cluster validation will report errors in the storage tests, because the disks of each location are connected only to its own hosts. These errors are expected; all others must be fixed.
