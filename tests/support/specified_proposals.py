@@ -101,8 +101,12 @@ def differences_when_specified(
     specified = recommended(design_with_changes(design, [change]), advice.as_of, advice)
     before, after = status_and_hardware(advice), status_and_hardware(specified)
     if change[0].question == "witness.share":  # a specified device counts as owned
-        for counts in (before, after):
-            counts[change[0].label, "switch-port/1g"] -= counts.pop(
-                (change[0].label, "witness-nas"), 0
+        site = change[0].label
+        for counts, own in ((before, advice), (after, specified)):
+            counts.pop((site, "witness-nas"), 0)
+            # At a third location it takes no port of the site's switches.
+            counts[site, "switch-port/1g"] -= sum(
+                (part.kind, part.state, part.place.site) == ("witness-nas", "new", site)
+                for part in assessment_of(own).blueprint.parts_used_by_site(site)
             )
     return {key: (before[key], after[key]) for key in before | after if before[key] != after[key]}
