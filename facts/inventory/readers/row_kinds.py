@@ -39,7 +39,12 @@ _EXAMPLE_NAME = re.compile(r"\W*((記入|記載|入力)?例 ?[):】]|e\.g\.).*")
 _HOST = re.compile(
     r"(物理|physical)?((hyper-?v|hv|esxi?|vmware|vsphere|kvm|proxmox|vm|仮想化?(基盤)?|virtuali[sz]ation)"
     r"(cluster|クラスター?)?(host|ホスト|node|ノード)|hyper-?v(server|サーバー?)?|hypervisor|esxi"
-    r"|ハイパーバイザー?|host|ホスト|仮想化?基盤)(server|サーバー?|機|os|用)?#?\d*(号機)?"
+    r"|ハイパーバイザー?|host|ホスト)(server|サーバー?|機|os|用)?#?\d*(号機)?"
+)
+_PLATFORM = re.compile(r"仮想化?基盤(server|サーバー?|機|os|用)?#?\d*(号機)?")
+"""The platform as a whole, which has management VMs as well as hosts."""
+_HOST_HINT = re.compile(
+    r"仮想化?(基盤)?サーバ|(ホスト|ノード|号機|host|node|hyper-?v|esxi?)[#\d]*$"
 )
 _HOST_SYSTEM = re.compile(r"hyper-v server|azure (stack hci|local)|proxmox ve|xenserver|xcp-ng")
 _PHYSICAL = re.compile(
@@ -118,12 +123,17 @@ class RowKinds:
         reason = next((reason for reason, applies in reasons.items() if applies), "")
         return (
             reason
-            or products.old_platform_vm_kind_by_name(name, system)
+            or self._old_platform_vm_kind(row, name, system)
+            or self._stated_retired_or_out_of_scope_reason(row)
+        )
+
+    def _old_platform_vm_kind(self, row: Row, name: str, system: str) -> str:
+        return (
+            products.old_platform_vm_kind_by_name(name, system)
             or products.old_platform_vm_kind_by_purpose(
-                [rows.text(row, field) for field in self._purposes]
+                [self.rows.text(row, field) for field in self._purposes]
             )
             or ("" if name.isascii() else products.old_platform_vm_kind_by_purpose([name]))
-            or self._stated_retired_or_out_of_scope_reason(row)
         )
 
     def is_physical(self, row: Row) -> bool:
@@ -245,9 +255,18 @@ class RowKinds:
     def _is_virtualisation_host_row(self, row: Row, name: str, system: str) -> bool:
         if _host_name_without_domain(name) in self._hosts or _HOST_SYSTEM.search(system.lower()):
             return True
-        texts = (self.rows.text(row, field) for field in ("role", "group", "description", "notes"))
-        return any(
-            _HOST.fullmatch(_folded_without_spaces_and_remark(text)) for text in texts if text
+        texts = [
+            _folded_without_spaces_and_remark(text) if (text := self.rows.text(row, field)) else ""
+            for field in ("role", "group", "description", "notes")
+        ]
+        if any(map(_HOST.fullmatch, texts)):
+            return True
+        if not any(map(_PLATFORM.fullmatch, texts)):
+            return False
+        role = texts[0]
+        has_other_role = bool(role) and not (_PLATFORM.fullmatch(role) or _HOST_HINT.search(role))
+        return "esx" in system.lower() or not (
+            has_other_role or self._old_platform_vm_kind(row, name, system)
         )
 
     def _stated_server_kind(self, row: Row) -> str:
@@ -296,7 +315,9 @@ def _server_kind_named_by_cell(cell: str) -> str:
     text = _folded_without_spaces_and_remark(cell)
     if _VIRTUAL.fullmatch(text):
         return "virtual"
-    if _HOST.fullmatch(text) and not re.fullmatch("hyper-?v|esxi", text):
+    if (_HOST.fullmatch(text) or _PLATFORM.fullmatch(text)) and not re.fullmatch(
+        "hyper-?v|esxi", text
+    ):
         return "host"
     return "physical" if _PHYSICAL.fullmatch(text) else ""
 
