@@ -260,9 +260,8 @@ def _products_and_vm_counts(workloads: Sequence[Workload]) -> tuple[tuple[str, i
 def _vm_count_and_system_names_cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
     pairs = [(own, vm) for own in workloads for vm in own.stated_members]
-    # each workload is named by itself, as in the table of page one
-    labels = (labels_for_workloads(blueprint, [workload.name]) for workload in workloads)
-    names = [system_label_text(label, language) for found in labels for label in found.elements()]
+    labels = labels_for_workloads(blueprint, (workload.name for workload in workloads))
+    names = [system_label_text(label, language) for label in labels.elements()]
     if len(set(names)) > _MAX_SYSTEMS:
         names = [product_or_server_kind_name([own], language) for own, _ in pairs]
     return [f"{len(pairs):,}", escape(system_names_with_vm_counts(names, language))]

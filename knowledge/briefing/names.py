@@ -1,7 +1,8 @@
 """The name under which a set of VMs is shown to a reader.
 
 A label is used only if every VM that it could mean is in the set. So a part of a system is never
-called by the name of the whole, and sets that share no workload have different names.
+called by the bare name of the whole, and sets that share no workload have different names. It
+begins with that name, though, so that the customer finds the system.
 """
 
 from __future__ import annotations
@@ -39,8 +40,8 @@ class Form(StrEnum):
 class Label:
     """A name from the design.
 
-    If the label means only some of the VMs with that name, ``part`` gives their site or their
-    names.
+    If the label means only some of the VMs with that name, ``part`` gives their site, their
+    purpose or their names.
     """
 
     name: str
@@ -104,7 +105,7 @@ def labels_for_workloads(blueprint: Blueprint, workloads: Iterable[str]) -> Coun
     labels: Counter[Label] = Counter()
     for name in sorted(chosen):
         labels.update(labeller.count_vms_by_label(blueprint.workloads[name]))
-    return labels
+    return labeller.with_parts_joined(labels)
 
 
 def is_known_only_by_vm_names(blueprint: Blueprint, workload: str) -> bool:
@@ -116,12 +117,25 @@ def is_known_only_by_vm_names(blueprint: Blueprint, workload: str) -> bool:
     return any(label.name not in systems for label in labels_for_workloads(blueprint, [workload]))
 
 
+def has_split_system(blueprint: Blueprint) -> bool:
+    """Whether a system of the customer's list is divided among several workloads."""
+    entities = (blueprint.entities[name] for name in blueprint.workloads)
+    systems = {
+        vm.group or vm.purpose
+        for entity in entities
+        if not entity.has_typed_name
+        for vm in entity.machines
+    }
+    return any(len(blueprint.workloads_by_alias[name, ""]) > 1 for name in systems if name)
+
+
 class _Labeller:
     """Finds the labels that refer to no VM outside one set of workloads."""
 
     def __init__(self, blueprint: Blueprint, chosen: Set[str]) -> None:
         self._blueprint, self._chosen = blueprint, chosen
         self._inside: dict[tuple[str, str], bool] = {}
+        self._parts: dict[Label, tuple[str, str]] = {}
 
     def count_vms_by_label(self, workload: Workload) -> Counter[Label]:
         """Count a workload's VMs by label.
@@ -132,22 +146,65 @@ class _Labeller:
         entity, count = self._blueprint.entities[workload.name], len(workload.stated_members)
         listed = () if entity.has_typed_name else entity.machines[:count]
         systems = [(vm.group, vm.purpose) for vm in listed]
-        label_of = {
-            system: self._first_unambiguous_label(self._unshared(system), workload.site)
-            for system in set(systems)
-        }
+        label_of = {system: self._system_label(*system, workload.site) for system in set(systems)}
         vm_labels = [label_of[system] for system in systems]
         has_systems = any(group or purpose for group, purpose in label_of)
-        if entity.has_generated_name and (any(label_of.values()) or not has_systems):
+        has_several_groups = len({group for group, _ in label_of}) > 1
+        if entity.has_generated_name and (
+            any(label_of.values()) or has_several_groups or not has_systems
+        ):
             vm_labels = [
-                label or self._first_unambiguous_label((vm.name,), workload.site)
+                label or self._vm_label(vm.group, vm.name, workload.site)
                 for label, vm in zip(vm_labels, listed, strict=True)
             ]
         labels = Counter(filter(None, vm_labels))
         # The name of an imported system says more than a long list of purposes.
         if labels.total() == count and (entity.has_generated_name or len(labels) <= FEW):
             return labels
-        return Counter({self._label_for_whole_workload(entity, workload.site): count})
+        label = self._label_for_whole_workload(entity, workload.site)
+        group, *others = {group for group, _ in label_of} or {""}
+        if not others and not label.name.startswith(group):
+            label = Label(group, ", ".join(filter(None, (label.name, label.part))))
+        return Counter({label: count})
+
+    def with_parts_joined(self, labels: Counter[Label]) -> Counter[Label]:
+        """Give a few parts of one system one label, so that they do not read as several systems."""
+        details: dict[tuple[str, str], list[str]] = {}
+        for label in filter(self._parts.__contains__, labels):
+            detail, site = self._parts[label]
+            details.setdefault((label.name, site), []).append(detail)
+        joined: Counter[Label] = Counter()
+        for label, count in labels.items():
+            site = self._parts[label][1] if label in self._parts else None
+            alike = [] if site is None else details[label.name, site]
+            part = ", ".join(filter(None, (*alike, site)))
+            joined[Label(label.name, part) if 1 < len(alike) <= FEW else label] += count
+        return joined
+
+    def _system_label(self, group: str, purpose: str, site: str) -> Label | None:
+        """Return the label of a VM's system, or else of its part with the VM's purpose."""
+        if purpose.startswith(group):  # such a purpose needs no system before it
+            return self._first_unambiguous_label(self._unshared((group, purpose)), site)
+        whole = self._first_unambiguous_label(self._unshared((group,)), site)
+        return whole or self._part_label(group, purpose, site)
+
+    def _vm_label(self, group: str, name: str, site: str) -> Label | None:
+        if group:
+            return self._part_label(group, name, site)
+        return self._first_unambiguous_label((name,), site)
+
+    def _part_label(self, group: str, detail: str, site: str) -> Label | None:
+        """Return a label for the VMs of a system that have some purpose or name."""
+        entities, aliases = self._blueprint.entities, self._blueprint.workloads_by_alias
+        if not detail or not self._means_only_chosen_workloads(f"{group} ({detail})"):
+            return None
+        for where, part in (("", detail), (site, f"{detail}, {site}")):
+            meant = aliases[group, where] & aliases[detail, where]
+            if meant <= self._chosen and not any(entities[own].has_typed_name for own in meant):
+                label = Label(group, part)
+                self._parts[label] = detail, where
+                return label
+        return None
 
     def _unshared(self, names: Iterable[str]) -> tuple[str, ...]:
         """Drop the names that also cover a workload which is shown under its own typed name."""

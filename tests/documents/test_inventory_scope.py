@@ -222,3 +222,25 @@ def test_what_retires_is_told_from_what_stays(run):
         **dict.fromkeys(("M1", "M4"), "retired"),
         **dict.fromkeys(("M2", "M3"), "out-of-scope"),
     }
+
+
+PLATFORM_LEDGER = """VM名,システム,用途,vCPU,メモリ(GB),ディスク(GB),OS
+WEB01,受発注,IIS,2,8,80,Windows Server 2022
+DB01,受発注,PostgreSQL,4,16,300,Red Hat Enterprise Linux 9
+MON01,仮想基盤,監視,2,8,100,Windows Server 2022
+VCSA01,仮想基盤,vCenter Server,4,20,500,VMware Photon OS
+SV01,仮想基盤,仮想化ホスト,32,512,500,Windows Server 2022
+SV02,仮想基盤,本番,32,512,500,VMware ESXi 7.0
+SV03,仮想基盤,,32,512,500,Windows Server 2022
+"""
+
+
+def test_only_the_hosts_of_the_platform_are_no_vms(run):
+    design, _ = run(PLATFORM_LEDGER, language="ja")
+    assert reasons(design) == {"VCSA01": "platform"}
+    assert {*machines(design)} == {"WEB01", "DB01", "MON01"}
+
+
+def test_the_table_of_systems_names_a_split_system_once(run):
+    design, _ = run(PLATFORM_LEDGER, language="ja")
+    assert "| 3 | 受発注 (2)、仮想基盤 |" in report(advise(design, "2026-12-28"), "ja")

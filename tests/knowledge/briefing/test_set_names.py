@@ -131,8 +131,15 @@ def meant_by(labels, workloads):
         for name, vm in vms_of([entity])
         for label in labels
         if label.name in (name, name.split(" (")[0], vm.group, vm.purpose, vm.name)
-        and label.part in ("", entity.answers["site"])
+        and is_in_part(label.part, entity, vm)
     }
+
+
+def is_in_part(part, entity, vm):
+    """Return whether a VM is at the site of a part, and has one of its purposes or names."""
+    texts = {*part.split(", ")} - {""}
+    details, own = texts - {*SITES}, {vm.purpose, vm.name, entity.name, entity.name.split(" (")[0]}
+    return texts - details <= {entity.answers["site"]} and (not details or bool(details & own))
 
 
 @pytest.mark.sweep_repeats
@@ -164,6 +171,11 @@ def test_a_name_covers_exactly_its_set_and_counts_it(seed):
             assert vms_of(groups[name.labels[0].name]) == vms
     rows = {display_name_for_subjects(blueprint, [entity.name], "en") for entity in workloads}
     assert len(rows) == len(workloads)
+    for entity in (entity for entity in workloads if entity.has_generated_name):
+        systems = {vm.group for vm in entity.machines}
+        if len(systems) == 1:
+            names = system_names_largest_first(blueprint, [entity.name], "en")
+            assert all(name.startswith(*systems) for name in names)
 
 
 def test_vms_of_no_named_system_go_by_their_own_names_not_by_a_generated_one():
@@ -174,3 +186,21 @@ def test_vms_of_no_named_system_go_by_their_own_names_not_by_a_generated_one():
         display_name_for_subjects(blueprint, ["VMs (Linux, DMZ)"], "en")
         == "vm1, vm2 and more (6 VMs)"
     )
+
+
+def test_a_part_of_a_system_begins_with_the_name_of_the_system():
+    listed = {
+        "web1": ("Shop", "IIS"),
+        "db1": ("Shop", "PostgreSQL"),
+        "job1": ("Shop", ""),
+        "db2": ("Sales", "PostgreSQL"),
+    }
+    blueprint = built(
+        *(
+            workload(name, Machine(name, group=group, purpose=purpose), generated=True)
+            for name, (group, purpose) in listed.items()
+        )
+    )
+    names = [display_name_for_subjects(blueprint, [name], "en") for name in listed]
+    assert names == ["Shop (IIS)", "Shop (PostgreSQL)", "Shop (job1)", "Sales"]
+    assert display_name_for_subjects(blueprint, ["web1", "db1"], "en") == "Shop (PostgreSQL, IIS)"
