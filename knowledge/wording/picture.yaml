@@ -1,5 +1,5 @@
 # The topology picture. Each label has one wording; KEY.one is its form for a count of 1.
-# KEY.vms counts the listed VMs, in a design whose inventory names no systems.
+# KEY.vms counts the listed VMs, in a design whose inventory names no systems or splits one.
 # Only {name} gives way where room is short. tests/diagrams/test_slots.py tries the rest.
 comma: {en: ", ", ja: "、"}
 names: {en: "{name}", ja: "{name}"}
@@ -165,6 +165,7 @@ line.shared: {en: "shared", ja: "共用"}
 line.none: {en: "No link", ja: "回線なし"}
 line.various: {en: "WAN", ja: "各回線"}
 tag.owned: {en: "Existing", ja: "既設"}
+tag.planned: {en: "Change planned", ja: "既設・変更予定"}
 tag.new: {en: "New", ja: "新規"}
 tag.unknown: {en: "Existing?", ja: "有無未確認"}
 storage.fc-san: {en: "FC storage", ja: "FC ストレージ"}
@@ -208,9 +209,9 @@ note.small-server.controller: {en: "Domain controller server", ja: "クラスタ
 note.small-server.shares: {en: "Witness server", ja: "クォーラム監視用サーバー"}
 note.small-server.controller-and-shares: {en: "Server for DC and witness", ja: "DC 兼クォーラム監視用サーバー"}
 note.small-server.controller-and-shares-in-vms: {en: "Server for DC and witness VMs", ja: "DC 兼クォーラム監視用サーバー"}
-note.small-server.third-place: {en: "Server at a third site", ja: "第 3 の拠点の共有用サーバー"}
+note.small-server.third-place: {en: "Witness server at a third site", ja: "第 3 の拠点のファイル共有監視 (サーバー)"}
 note.witness-nas: {en: "Witness NAS or router", ja: "クォーラム監視用の NAS など"}
-note.witness-nas.third-place: {en: "NAS at a third site", ja: "第 3 の拠点の NAS"}
+note.witness-nas.third-place: {en: "Witness NAS at a third site", ja: "第 3 の拠点のファイル共有監視 (NAS)"}
 note.usb-server: {en: "{count} USB device servers", ja: "USB デバイス サーバー {count} 台"}
 note.usb-server.one: {en: "USB device server", ja: "USB デバイス サーバー 1 台"}
 note.usb-server.third-place: {en: "{count} USB device servers off site", ja: "遠隔地の USB デバイス サーバー {count} 台"}
@@ -240,6 +241,8 @@ note.sent-on: {en: "Extended replica", ja: "拡張レプリカの保管先"}
 note.overleaf: {en: "More on other pages", ja: "続きは別ページ"}
 note.open: {en: "Choices still open", ja: "構成は未確定"}
 note.condition.planned: {en: "Planned change", ja: "変更予定"}
+note.changes: {en: "{count} planned changes", ja: "変更予定 {count} 件"}
+note.changes.one: {en: "1 planned change", ja: "変更予定 1 件"}
 note.signed-upgrade: {en: "Approved upgrade", ja: "承認済みの増速"}
 note.link-speed: {en: "WAN link {before} → {number} Mbps", ja: "回線 {before} → {number} Mbps"}
 note.link-speed.new: {en: "WAN link → {number} Mbps", ja: "回線 → {number} Mbps"}

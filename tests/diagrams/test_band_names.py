@@ -3,6 +3,7 @@
 import pytest
 
 from diagrams.picture.content.words import Words
+from diagrams.picture.layout.slots import band_names_in_one_or_two_lines
 from diagrams.picture.picture import Picture
 from tests.support.each import each
 from tests.support.picture_checks import assessed, outline, parts, words, words_of
@@ -73,3 +74,10 @@ def test_names_that_fit_on_one_card_are_counted_on_the_other():
     assert sum(all(name in text for name in names) for text in shown) == 1
     assert sum("ほか" in text for text in shown) == 1
     assert not any("Basic" in text for text in shown)
+
+
+def test_a_band_names_all_its_tiers_or_else_its_systems():
+    blueprint, names = replicated(LONG[:3], critical=2).blueprint, ["Core 0", *LONG[:2]]
+    label = Words(blueprint, "en").band_label("names", names, names, set(blueprint.clusters))
+    assert all("Gold" in text and "Basic" in text for text in (*label.by_tier, label.tiers))
+    assert band_names_in_one_or_two_lines(label, 240, may_wrap=False) == ["Core 0 +2 more"]

@@ -72,3 +72,11 @@ def test_the_vms_of_the_headline_are_those_of_the_bands(seed):
     )
     assert f"runs {sum(counts)} VMs" in str(picture.headline.label)
     assert sum(len(band.machines) for band in picture.topology.bands.values()) == sum(counts)
+
+
+@each("parts", (2, 3))
+def test_the_parts_of_a_split_system_are_not_counted_as_systems(parts):
+    sales = (imported(prefix, 2, group="Sales") for prefix in ("app", "db", "job")[:parts])
+    canvas, count = pictured(*sales, imported("web", 5, group="Shop")).canvas(), 2 * parts + 5
+    assert words(canvas, "title") == [f"Tokyo runs {count} VMs on 4 hosts"]
+    assert words(canvas, "loss") == [f"If this site is lost\u2002{count} VMs need a restore"]

@@ -72,9 +72,39 @@ def test_each_site_names_its_own_planned_changes() -> None:
     assessment = two_sites(
         main="standing: yes, host_installed_memory: 64, planned: {host_installed_memory: 128}"
     )
-    notes = [note for note in drawn(assessment, "note") if note.startswith("Planned change")]
-    assert notes == ["Planned change: Installed memory of a host (GB)"]
+    notes = [note for note in drawn(assessment, "note") if "planned change" in note.lower()]
+    assert notes == ["1 planned change"]
     assert drawn(assessment, "line") == ["100 Mbps"]
+
+
+def test_a_raised_link_keeps_its_speeds_among_other_changes() -> None:
+    assessment = two_sites(
+        "replica_mbps: 100, planned: {replica_mbps: 200}",
+        "standing: yes, host_installed_memory: 64, planned: {host_installed_memory: 128}",
+    )
+    assert "2 planned changes: WAN link 100 → 200 Mbps etc." in drawn(assessment, "note")
+    assert "変更予定 2 件: 回線 100 → 200 Mbps など" in drawn(assessment, "note", "ja")
+
+
+def test_a_witness_and_its_device_are_one_place() -> None:
+    assessment = assessed(f"""
+sites:
+- {{name: Works, host_release: 2025, host_count: 4, shared_storage: {{s2d: yes}},
+   witness: {{two_places: yes, azure: no}}, places: {{round_trip: up-to-1}},
+   local_controller: listed, existing: {{witness_device: no}}}}
+workloads: [{{name: ERP, site: Works, product: other, {SIZE}}}]
+""")
+    for language, expected in (
+        ("en", "Witness NAS at a third site"),
+        ("ja", "第 3 の拠点のファイル共有監視 (NAS)"),
+    ):
+        places = [
+            text
+            for text in drawn(assessment, "outside", language)
+            if "3" in text or "third" in text
+        ]
+        assert [text.partition(":")[0] for text in places] == [expected]
+    check(assessment, failures=2)
 
 
 @pytest.mark.parametrize(

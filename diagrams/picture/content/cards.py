@@ -194,7 +194,7 @@ def _storage_shown_on_cluster_card(
             spaces = [capacities[name].space for name in part.clusters]
             size = _offered_or_needed_capacity_text(spaces, words)
             usable = _size_called_usable(size, spaces, words)
-            tag = notes.ownership_tag_if_shown(part.state)
+            tag = notes.array_tag_if_shown(part)
             yield Storage(title, size, paths, tag, (part,), usable_size=usable)
 
 

@@ -13,8 +13,7 @@ from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Location, Role
-from knowledge.estate.blueprint.parts import ALTERNATE, Area, Ownership, Part, PartKind
-from knowledge.estate.blueprint.planned_change import PlannedChange
+from knowledge.estate.blueprint.parts import ALTERNATE, THIRD_PLACE, Area, Ownership, Part, PartKind
 from knowledge.text.estate.order import has_placeholder_quantity, item_quantity_text
 from knowledge.text.estate.places import building_names
 
@@ -23,6 +22,9 @@ SHARED_ARRAY, SHARED_SWITCHES = "shared-array", "shared-switches"
 _COUNTED = (PartKind.LOAD_BALANCER, PartKind.GPU, PartKind.STORAGE_SWITCH, PartKind.USB_SERVER)
 _UNTAGGED = (PartKind.LINE, PartKind.WITNESS, PartKind.AZURE, PartKind.BACKUP)
 _LINK_SPEEDS = ("replica_mbps", "offsite.azure_mbps")
+_HOST_FIGURES = ("host_count", "host_cores", "host_memory", "host_installed_memory")
+_CAPACITIES = ("volume_gb", "s2d.drives", "s2d.drive_gb")
+_SHARE_DEVICES = (PartKind.WITNESS_NAS, PartKind.SMALL_SERVER)
 
 
 def owned_host_count(blueprint: Blueprint, cluster: Cluster) -> int:
@@ -64,6 +66,22 @@ class Notes:
         """Return the owned-or-new tag for equipment, or None if the picture shows no tags."""
         return Tag(self._words.text(f"tag.{state}"), state) if self._has_tags else None
 
+    def array_tag_if_shown(self, array: Part) -> Tag | None:
+        """Return the tag of an array whose capacity is shown beside it."""
+        return self._tag_beside_figures(array.state, array.site, _CAPACITIES)
+
+    def _tag_beside_figures(
+        self, state: Ownership, site: str, questions: Sequence[str]
+    ) -> Tag | None:
+        """Return a tag that does not pass off a planned figure as that of existing equipment."""
+        is_planned = any(
+            key.question in questions and site in change.sites
+            for key, change in self._blueprint.planned.items()
+        )
+        if is_planned and state is Ownership.OWNED:
+            return Tag(self._words.text("tag.planned"), state)
+        return self.ownership_tag_if_shown(state)
+
     def notes_for_cluster_card(self, cluster: Cluster) -> tuple[Note, ...]:
         """Return the notes on the card of a cluster."""
         guests = {vm.workload for vm in self._blueprint.machines_on(cluster.name)}
@@ -104,13 +122,15 @@ class Notes:
         words, owned = self._words, owned_host_count(self._blueprint, cluster)
         nobody = words.label_of_names_only(())
         counts = {Ownership.OWNED: owned, Ownership.NEW: (cluster.hosts or 0) - owned}
+        # Without an array, the capacity is that of the hosts' own drives.
+        figures = _HOST_FIGURES if cluster.storage.array_kind else (*_HOST_FIGURES, *_CAPACITIES)
         for state, count in counts.items():
             if count and self._has_tags:
                 yield Note(
                     HOSTS,
                     words.singular_or_plural_text("hosts", count),
                     nobody,
-                    self.ownership_tag_if_shown(state),
+                    self._tag_beside_figures(state, cluster.site, figures),
                 )
         if owned == cluster.hosts and cluster.host.memory_gb:
             yield self._note_from_wording_key(
@@ -129,7 +149,8 @@ class Notes:
     ) -> Iterator[Note]:
         words = self._words
         alike: dict[tuple[PartKind, str, Tag | None], list[Part]] = {}
-        for part in parts:
+        device = _device_of_witness_at_third_place(parts)
+        for part in (part for part in parts if part is not device):
             tag = None if part.kind in _UNTAGGED else self.ownership_tag_if_shown(part.state)
             alike.setdefault(
                 (part.kind, _wording_key_for_part_note(part, cluster), tag), []
@@ -159,7 +180,19 @@ class Notes:
             label = words.label_for_wording_key(
                 "names.for" if kind is PartKind.WITNESS else "names", names
             )
-            yield Note(icon, text, label, tag, tuple(same), is_of_site=True)
+            note = Note(icon, text, label, tag, tuple(same), is_of_site=True)
+            if device and kind is PartKind.WITNESS and same[0].place == device.place:
+                note = self._witness_note_with_its_device(note, device)
+            yield note
+
+    def _witness_note_with_its_device(self, note: Note, device: Part) -> Note:
+        """Return one note for both, since each note outside a site is drawn as a place."""
+        return replace(
+            note,
+            text=self._words.text(f"note.{device.kind}.third-place"),
+            tag=self.ownership_tag_if_shown(device.state),
+            parts=(*note.parts, device),
+        )
 
     def _backup_store_text_with_capacity(self, site: str) -> str:
         """Return the text for a site's backup store with its ordered capacity; empty if none is
@@ -223,24 +256,28 @@ class Notes:
         for condition in self._briefing.conditions:
             if cluster.site in condition.sites:
                 is_denied = condition in self._briefing.assessment.denied_conditions
-                yield self._site_wide_note(
-                    Standing.NOT_MET if is_denied else Standing.MET_IF,
-                    f"note.condition.{condition.proviso}",
-                    self._names_of_planned_changes_at_site(condition, cluster.site),
-                )
+                standing = Standing.NOT_MET if is_denied else Standing.MET_IF
+                yield self._note_on_condition(standing, condition, cluster.site)
 
-    def _names_of_planned_changes_at_site(self, condition: Condition, site: str) -> list[str]:
-        return [
-            self._planned_change_name(change)
-            for change in condition.changes
-            if site in change.sites
+    def _note_on_condition(self, standing: Standing, condition: Condition, site: str) -> Note:
+        """Return the note on a condition, which counts the planned changes at the site.
+
+        A link gets both speeds, since its cloud has only the new one.
+        """
+        changes = [change for change in condition.changes if site in change.sites]
+        links = [
+            self._link_speed_change_text(change.today, change.value)
+            for change in changes
+            if change.key.question in _LINK_SPEEDS and isinstance(change.value, int)
         ]
-
-    def _planned_change_name(self, change: PlannedChange) -> str:
-        """Return what changes. A link gets both speeds, since its cloud has only the new one."""
-        if change.key.question in _LINK_SPEEDS and isinstance(change.value, int):
-            return self._link_speed_change_text(change.today, change.value)
-        return change.question.label[self._words.language]
+        if len(links) == len(changes):
+            return self._site_wide_note(standing, f"note.condition.{condition.proviso}", links)
+        return Note(
+            standing,
+            self._words.singular_or_plural_text("note.changes", len(changes)),
+            self._words.label_for_wording_key("names.example" if links else "names", links),
+            is_of_site=True,
+        )
 
     def _note_on_signed_link_upgrades(self, cluster: Cluster) -> Iterator[Note]:
         changes = [
@@ -255,6 +292,14 @@ class Notes:
         if isinstance(today, int):
             return self._words.text("note.link-speed", before=f"{today:,}", number=f"{mbps:,}")
         return self._words.text("note.link-speed.new", number=f"{mbps:,}")
+
+
+def _device_of_witness_at_third_place(parts: Sequence[Part]) -> Part | None:
+    """Return the NAS or server that holds a witness at a third place, if both are among parts."""
+    remote = [part for part in parts if part.place == THIRD_PLACE]
+    if not any(part.kind is PartKind.WITNESS for part in remote):
+        return None
+    return next((part for part in remote if part.kind in _SHARE_DEVICES), None)
 
 
 def _does_part_serve_cluster_or_guests(part: Part, cluster: Cluster, guests: set[str]) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from facts.visible_text import spell_out_invisible_characters
-from knowledge.briefing.names import is_known_only_by_vm_names
+from knowledge.briefing.names import has_split_system, is_known_only_by_vm_names
 from knowledge.briefing.outcomes.classes import criticality_sort_key
 from knowledge.briefing.outcomes.fates import Result
 from knowledge.estate.assessment.failures.ways import Way
@@ -50,9 +50,9 @@ class Label:
         """Return each name with the words around it, such as "Part of"."""
         return [str(replace(self, names=(name,))) for name in self.names]
 
-    def texts_with_ever_fewer_names(self) -> Iterator[str]:
-        """Yield the text with ever fewer names, down to one."""
-        for count in range(min(len(self.names), _MAX_NAMES), 0, -1):
+    def texts_with_ever_fewer_names(self, least: int = 1) -> Iterator[str]:
+        """Yield the text with ever fewer names, down to ``least``."""
+        for count in range(min(len(self.names), _MAX_NAMES), least - 1, -1):
             yield self.text_with_names_and_rest_counted(self.names[:count])
 
 
@@ -94,7 +94,7 @@ class Words:
         """Return the label of a band that stands for the VMs of some workloads on ``homes``.
 
         If it is folded, a system without a tier keeps its name, and a tier that has further VMs
-        is called a part.
+        is called a part. Every tier is named, because a reader takes "+1 more" for a system.
         """
         label, blueprint = self.label_for_wording_key(key, names), self._blueprint
         ranked = sorted((blueprint.workloads[name] for name in workloads), key=criticality_sort_key)
@@ -106,12 +106,12 @@ class Words:
         titles = [self._tier_or_part_of_it(tier, tier_of.keys(), homes) for tier in tiers]
         folded = self.label_of_names_only([*titles, *others])
         counted = self.text("names.tiers", name=str(folded), count=len(label.names))
-        texts = (counted, *folded.texts_with_ever_fewer_names())
-        *_, shortest = self.label_of_names_only([*tiers, *others]).texts_with_ever_fewer_names()
+        texts = (counted, *folded.texts_with_ever_fewer_names(least=len(tiers)))
+        bare = self.label_of_names_only([*tiers, *others])
         return replace(
             label,
             by_tier=texts[1:] if self.counts_vms_instead_of_systems else texts,
-            tiers=shortest,
+            tiers=bare.text_with_names_and_rest_counted(bare.names[: len(tiers)]),
         )
 
     def _tier_or_part_of_it(self, tier: str, workloads: Set[str], homes: Set[str]) -> str:
@@ -140,8 +140,8 @@ class Words:
 
     @cached_property
     def counts_vms_instead_of_systems(self) -> bool:
-        """Whether the picture counts VMs, because some of them belong to no named system."""
-        return any(
+        """Whether the picture counts VMs, because a system is unnamed or split."""
+        return has_split_system(self._blueprint) or any(
             is_known_only_by_vm_names(self._blueprint, name) for name in self._blueprint.workloads
         )
 
