@@ -127,7 +127,7 @@ def test_the_systems_of_the_ledger_are_named_and_every_machine_is_listed():
     text = report(city(), "en")
     high, low = rows(text, "Tier", "Systems")
     assert (high["VMs"], low["VMs"]) == ("7", "2")
-    assert "Residents AP (2)" in high["Systems"]
+    assert "Residents (3)" in high["Systems"]
     listed = {row["VM"]: row for row in rows(text, "VM", "Purpose")}
     assert len(listed) == 9
     assert [*listed["RES-DB"].values()][1:] == [
