@@ -190,7 +190,7 @@ workloads:
   - {{name: Local, product: other, site: S, {SIZE}}}
 """
     risks = rows(report(advise(parse(design).design, AS_OF), "en"), "Risk")
-    (risk,) = (row for row in risks if row["Risk"].startswith("The latest changes"))
+    (risk,) = (row for row in risks if row["Risk"].startswith("Any database in a replicated"))
     assert risk["Applies to"] == "Ledger and Routes"
 
 

@@ -95,7 +95,9 @@ def _add_host_and_storage_nodes(
         return
     if pool := card.storage_pool_of_host_drives:
         mirror = (card.mirror.method, card.mirror.mode) if card.mirror else ()
-        label = _quote_and_escape_label(card.platform, card.size, pool.title, pool.size, *mirror)
+        label = _quote_and_escape_label(
+            card.platform, card.size, pool.title, pool.size_texts[0], *mirror
+        )
         chart.nodes.append(f"  {node}[{label}]")
         return
     chart.nodes.append(f"  {node}[{_quote_and_escape_label(card.platform, card.size)}]")
@@ -106,7 +108,7 @@ def _add_host_and_storage_nodes(
             continue
         building = card.buildings[number] if len(card.storage) > 1 else ""
         chart.nodes.append(
-            f"  {store}[({_quote_and_escape_label(building, storage.title, storage.size)})]"
+            f"  {store}[({_quote_and_escape_label(building, storage.title, storage.size_texts[0])})]"
         )
         chart.edges.append(f"{node} --- {store}")
         if number and card.mirror:
