@@ -107,9 +107,8 @@ def _add_host_and_storage_nodes(
             chart.edges.append(f"{node} --- {arrays[storage.parts]}")
             continue
         building = card.buildings[number] if len(card.storage) > 1 else ""
-        chart.nodes.append(
-            f"  {store}[({_quote_and_escape_label(building, storage.title, storage.size_texts[0])})]"
-        )
+        label = _quote_and_escape_label(building, storage.title, storage.size_texts[0])
+        chart.nodes.append(f"  {store}[({label})]")
         chart.edges.append(f"{node} --- {store}")
         if number and card.mirror:
             mirror_label = _quote_and_escape_label(card.mirror.method, card.mirror.mode)
