@@ -31,6 +31,7 @@ from tests.support.stated_designs import AS_OF
 DESCRIPTIVE = ("site", "product", "role", "tier", "guest_system", "instances", "product_release")
 SHOWN_AS = {
     "adapters": "has {}",
+    "memory": " / {:,} / ",
     "old_hosts.cores": "{:,} in the old hosts",
     "vsphere.leaving": "The move from vSphere",
     "witness.two_places": "across two locations",
