@@ -8,6 +8,7 @@ from functools import cache
 import pytest
 
 from facts.design_file import parse, write
+from facts.files.disk_space import format_disk_space
 from hyperv_ha_advisor import assess, choose
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.choices.named_choices import choices_of
@@ -316,7 +317,8 @@ def test_what_is_printed_is_applied(seed):
         )
         for point, value in fix.changed_answers.items():
             assert answer_at(fixed, point).value == value
-            assert point.question_definition.kind != "count" or f"{value:,}" in label
+            figure = format_disk_space(value) if point.question == "volume_gb" else None
+            assert point.question_definition.kind != "count" or (figure or f"{value:,}") in label
         assert ("disk space" in label) == ("volume_gb" in changed(fix))
         assert ("availability group" in label) == (changed(fix).get("deployment") == "ag")
 

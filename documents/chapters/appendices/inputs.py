@@ -14,6 +14,7 @@ from facts.kinds.storage_kinds import StorageTrait, storage_kind_ids_with_trait
 from facts.question_bank import Value, questions
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.planning.set_aside import unused_array_mirror_answer_keys
+from knowledge.text.estate.planned_changes import sizes_in_gb_if_units_differ
 from knowledge.text.explanation import network_asked
 from knowledge.text.set_aside import ignored_answer_lines_with_name_formatter
 
@@ -122,6 +123,7 @@ def _current_and_planned_value_text(
     if change.today is not None:
         today = context.formatted_answer(answer.question, change.today)
     planned = context.formatted_answer(answer.question, change.value)
+    today, planned = sizes_in_gb_if_units_differ(change) or (today, planned)
     return context.text("planned.stated", value=today, planned=planned)
 
 

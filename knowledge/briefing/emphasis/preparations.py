@@ -16,7 +16,7 @@ from knowledge.estate.assessment.conditions import is_azure_link_for_dependency
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.assessment.provisos import sites_by_disaster_proviso
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint
 from knowledge.estate.blueprint.parts import Area, Ownership, Part, PartKind
 from knowledge.estate.capacity.replica_line import seconds_to_transfer
 from knowledge.estate.licensing.applications import added_vms_needing_own_product_licence
@@ -89,7 +89,7 @@ def _belongs_to_condition(part: Part) -> bool:
 
 
 def _space_of_owned_arrays(advice: Advice) -> Iterator[Preparation]:
-    """Yield each owned array whose size is not stated or barely enough, or that VMs move onto."""
+    """Yield each owned array whose size is open, planned or barely enough, or that VMs move to."""
     blueprint, capacities = blueprint_of(advice), assessment_of(advice).capacities
     old_gb = {move.site: move.space[0] for move in vsphere_migrations(advice)}
     for site in blueprint.sites:
@@ -101,7 +101,8 @@ def _space_of_owned_arrays(advice: Advice) -> Iterator[Preparation]:
         )
         stated = advice.design.site(site).stated
         size = (stated_number_or_none(stated.get("volume_gb", "")) or 0) * GIB
-        is_in_doubt = "volume_gb" not in stated or only_just_suffices(needed, size)
+        is_planned = AnswerKey("site", site, "volume_gb") in blueprint.planned
+        is_in_doubt = is_planned or "volume_gb" not in stated or only_just_suffices(needed, size)
         if needed and (is_in_doubt or site in old_gb):
             yield Preparation("owned-storage", sites=(site,), tb=needed / TB)
         if needed and site in old_gb:

@@ -27,15 +27,20 @@ def from_to_text(change: PlannedChange, language: str) -> str:
     was = figure_with_unit_or_quoted_choice(question, change.today, language)
     if language == "en" and question.kind == "count":  # the unit is said once, unless it can differ
         was = answer_text(question, change.today, language)
-    if question.unit == disk_space.UNIT and _mix_tb_and_gb(change.today, change.value):
-        # Decimal TB beside binary GB would make the step look smaller than it is.
-        was, now = (f"{own:,} {disk_space.UNIT}" for own in (change.today, change.value))
+    was, now = sizes_in_gb_if_units_differ(change) or (was, now)
     return phrase("planned.from-to", language, was=was, now=now)
 
 
-def _mix_tb_and_gb(*values: Value) -> bool:
-    sizes = [value for value in values if isinstance(value, int)]
-    return len({disk_space.terabytes_if_round_figure(gb) is None for gb in sizes}) > 1
+def sizes_in_gb_if_units_differ(change: PlannedChange) -> tuple[str, str] | None:
+    """Return today's and the planned disk space in GB, if only one of them is a round TB figure.
+
+    Decimal TB beside binary GB would misstate the step between them.
+    """
+    was, now, unit = change.today, change.value, disk_space.UNIT
+    if not (change.question.unit == unit and isinstance(was, int) and isinstance(now, int)):
+        return None
+    are_round = {disk_space.terabytes_if_round_figure(gb) is not None for gb in (was, now)}
+    return (f"{was:,} {unit}", f"{now:,} {unit}") if len(are_round) > 1 else None
 
 
 def figure_with_unit_or_quoted_choice(question: Question, value: Value, language: str) -> str:

@@ -9,7 +9,6 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.preparations import Preparation, preparations_for
 from knowledge.estate.assessment.model import Measure
 from knowledge.search import taking_cures
-from knowledge.search.changes import design_with_changes
 from knowledge.search.cures import cure_for_row
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.briefing.assumptions import assumption_text
@@ -50,14 +49,6 @@ def to_arrange(advice, kind):
     return [task for task in preparations_for(advice) if task.kind == kind]
 
 
-def cured(design, measure):
-    """Return the advice before and after the cure of a shortage, and the figure that it states."""
-    advice = recommended(design, AS_OF)
-    row = next(row for row in briefing_of(advice).assessment.rows if row.measure is measure)
-    (change,) = cure_for_row(advice, row).changes
-    return advice, recommended(design_with_changes(design, [change]), AS_OF), change[1]
-
-
 @pytest.mark.sweep
 @pytest.mark.parametrize(("disk", "sold"), [(700, 20), (3100, 100), (10000, 200)])
 def test_the_bandwidth_that_a_cure_plans_is_a_sold_speed_and_a_condition(disk, sold):
@@ -78,7 +69,9 @@ def test_an_ample_or_ordered_line_is_no_condition(mbps):
 
 def test_the_space_that_a_cure_states_for_an_existing_array_stays_a_decision():
     owned = "existing: {storage: yes}, volume_gb: %d"
-    _, after, _ = cured(designed(site=owned % 100), Measure.DISK)
+    before = recommended(designed(site=owned % 100), AS_OF)
+    row = next(row for row in briefing_of(before).assessment.rows if row.measure is Measure.DISK)
+    after = taking_cures.advice_after_cure(before, [row], cure_for_row(before, row), "Recovery")
     assert [task.sites[0] for task in to_arrange(after, "owned-storage")] == ["Main"]
     assert not to_arrange(advised(site=owned % 9000), "owned-storage")
 
