@@ -116,7 +116,7 @@ def test_servers_without_data_still_go_back_to_their_copy():
     advice = advised(TWO_SITES + COPIED % ("WEB", limits))
     text = report(advice, "en")
     assert happens(text, "its site is lost")["WEB"].loss == "stateless (1 h)"
-    assert "since their last replication" in text
+    assert "that are not yet on their replica" in text
     (lost,) = (item for item in drill(advice) if (item.id, item.site) == ("site", "Main"))
     assert lost.fates[0].stateless_image
 

@@ -144,10 +144,9 @@ def test_what_an_update_removes_is_told_only_to_the_engineer():
 
 def test_a_long_first_copy_has_its_figures():
     text = report(advised(LAW_OFFICE), "en")
-    figures = (
-        r"Initial replication to Manchester sends whole disks: 3\.[45] TB take 4 d at 100 Mbps"
-    )
-    assert re.search(figures, chapter(text, "Capacity"))
+    # 3,100 GB of three VMs; the new domain controller is installed there
+    figures = "Initial replication to Manchester sends whole disks: 3.3 TB take 4 d at 100 Mbps"
+    assert figures in chapter(text, "Capacity")
 
 
 def test_the_order_says_whom_load_balancers_serve():
@@ -201,8 +200,9 @@ def test_a_shortened_resiliency_period_is_a_setting_and_a_risk():
 
 def test_each_system_is_told_with_its_own_recovery_site():
     text = report(advised(DEPOTS), "en")
-    # Dispatch, and the two domain controllers that it needs
-    assert "Replication to Nagoya covers 3 VMs at Osaka." in chapter(text, "Summary")
+    # Dispatch, and the domain controller that it needs
+    assert "Replication to Nagoya covers 1 VM at Osaka." in chapter(text, "Summary")
+    assert "Further servers run at Nagoya for Logon." in chapter(text, "Summary")
     assert "replicates Dispatch to Nagoya;" in chapter(text, "Loss of the site")
     assert "replicates Parcels and Stock to Osaka;" in chapter(text, "Loss of the site")
     assert text.index("**Osaka**") < text.index("**Fukuoka**")

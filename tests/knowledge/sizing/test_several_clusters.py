@@ -155,7 +155,8 @@ def test_drawings_and_cables_follow(replicated):
     drawings = dot_texts_by_drawing_name(advice, "en")
     details, text = drawings["physical-2"] + drawings["physical-3"], report(replicated, "en")
     for name in ("Main cluster", "DMZ cluster"):
-        assert drawings["physical"].count(name) == details.count(name) == 2
+        assert drawings["physical"].count(name) == 2
+        assert details.count(name) == 2 + 2  # on the cards, and in the title of their page
         assert f"A / {name}" in text
         assert f"B / {name}" in text
 
