@@ -175,8 +175,8 @@ class _Labeller:
             details.setdefault((label.name, site), []).append(detail)
         joined: Counter[Label] = Counter()
         for label, count in labels.items():
-            site = self._parts[label][1] if label in self._parts else None
-            alike = [] if site is None else details[label.name, site]
+            _, site = self._parts.get(label, ("", ""))
+            alike = details[label.name, site] if label in self._parts else []
             part = ", ".join(filter(None, (*alike, site)))
             joined[Label(label.name, part) if 1 < len(alike) <= FEW else label] += count
         return joined
