@@ -379,13 +379,17 @@ def _verdict_of_best_trial(context: Context, tried: Sequence[Trial]) -> _Verdict
         return _VerdictCell(key, *_reason_against_combining_and_other_view(context))
     if method.chosen and method.event is Event.SITE:
         return _VerdictCell(key)  # the order list has what it takes
-    more = [_conflict_with_other_method_text(context, method)]
-    opposed = opposed_guest_cluster_decisions(context)
-    if method.chosen and any(tried[0].case.table.name in own.decision.workloads for own in opposed):
-        more.append(context.text("why_design.chosen-against-advice"))
+    more = _conflict_with_other_method_text(context, method), _objection_text(context, tried[0])
     return _VerdictCell(
         key, reason=what_method_adds_text(context, tried), more=context.join_sentences(more)
     )
+
+
+def _objection_text(context: Context, trial: Trial) -> str:
+    """Return that we advise against the chosen method, if page one says so."""
+    opposed = (own.decision.workloads for own in opposed_guest_cluster_decisions(context))
+    is_opposed = trial.method.chosen and any(trial.case.table.name in names for names in opposed)
+    return context.text("why_design.chosen-against-advice") if is_opposed else ""
 
 
 def _reason_against_combining_and_other_view(context: Context) -> tuple[str, str]:
