@@ -8,7 +8,7 @@ begins with that name, though, so that the customer finds the system.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Set
+from collections.abc import Collection, Iterable, Mapping, Set
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -129,6 +129,24 @@ def has_split_system(blueprint: Blueprint) -> bool:
     return any(len(blueprint.workloads_by_alias[name, ""]) > 1 for name in systems if name)
 
 
+def _may_name_vms_singly(labels: Mapping[tuple[str, str], Label | None]) -> bool:
+    """Tell whether unlabelled VMs go by their own names, given the label of each group and purpose.
+
+    They do unless the workload is an unlabelled part of one system, which has a better name.
+    """
+    has_systems = any(group or purpose for group, purpose in labels)
+    has_several_groups = len({group for group, _ in labels}) > 1
+    return any(labels.values()) or has_several_groups or not has_systems
+
+
+def _led_by_only_system(label: Label, groups: Set[str]) -> Label:
+    """Return a workload's label so that it begins with its system's name, if it has only one."""
+    group, *others = groups or {""}
+    if others or label.name.startswith(group):
+        return label
+    return Label(group, ", ".join(filter(None, (label.name, label.part))))
+
+
 class _Labeller:
     """Finds the labels that refer to no VM outside one set of workloads."""
 
@@ -148,11 +166,7 @@ class _Labeller:
         systems = [(vm.group, vm.purpose) for vm in listed]
         label_of = {system: self._system_label(*system, workload.site) for system in set(systems)}
         vm_labels = [label_of[system] for system in systems]
-        has_systems = any(group or purpose for group, purpose in label_of)
-        has_several_groups = len({group for group, _ in label_of}) > 1
-        if entity.has_generated_name and (
-            any(label_of.values()) or has_several_groups or not has_systems
-        ):
+        if entity.has_generated_name and _may_name_vms_singly(label_of):
             vm_labels = [
                 label or self._vm_label(vm.group, vm.name, workload.site)
                 for label, vm in zip(vm_labels, listed, strict=True)
@@ -162,10 +176,7 @@ class _Labeller:
         if labels.total() == count and (entity.has_generated_name or len(labels) <= FEW):
             return labels
         label = self._label_for_whole_workload(entity, workload.site)
-        group, *others = {group for group, _ in label_of} or {""}
-        if not others and not label.name.startswith(group):
-            label = Label(group, ", ".join(filter(None, (label.name, label.part))))
-        return Counter({label: count})
+        return Counter({_led_by_only_system(label, {group for group, _ in systems}): count})
 
     def with_parts_joined(self, labels: Counter[Label]) -> Counter[Label]:
         """Give a few parts of one system one label, so that they do not read as several systems."""

@@ -147,7 +147,6 @@ class Notes:
     def _notes_for_groups_of_equal_parts(
         self, parts: Sequence[Part], cluster: Cluster
     ) -> Iterator[Note]:
-        words = self._words
         alike: dict[tuple[PartKind, str, Tag | None], list[Part]] = {}
         device = _device_of_witness_at_third_place(parts)
         for part in (part for part in parts if part is not device):
@@ -156,34 +155,38 @@ class Notes:
                 (part.kind, _wording_key_for_part_note(part, cluster), tag), []
             ).append(part)
         for (kind, key, tag), same in alike.items():
-            count = sum(part.count for part in same)
-            text = (
-                words.singular_or_plural_text(key, count)
-                if kind in _COUNTED
-                else words.text(key, count=count)
-            )
-            names = words.system_names_of_workloads(
-                name for part in same for name in part.workloads
-            )
-            icon: str = kind
-            if kind is PartKind.STORAGE_SWITCH:
-                buildings = building_names(self._blueprint.sites[cluster.site], words.language)
-                names = tuple(
-                    buildings[part.place.building - 1] for part in same if part.place.building
-                )
-            elif kind is PartKind.BACKUP and same[0].place.site:
-                names = (same[0].place.site,)
-            elif kind is PartKind.BACKUP_STORE:
-                text = self._backup_store_text_with_capacity(cluster.site) or text
-            elif kind is PartKind.WITNESS and any(part.clusters for part in same):
-                icon, names = HOST_WITNESS, (words.text("the-hosts"), *names)
-            label = words.label_for_wording_key(
-                "names.for" if kind is PartKind.WITNESS else "names", names
-            )
-            note = Note(icon, text, label, tag, tuple(same), is_of_site=True)
+            note = self._note_for_equal_parts(same, cluster, key=key, tag=tag)
             if device and kind is PartKind.WITNESS and same[0].place == device.place:
                 note = self._witness_note_with_its_device(note, device)
             yield note
+
+    def _note_for_equal_parts(
+        self, same: Sequence[Part], cluster: Cluster, *, key: str, tag: Tag | None
+    ) -> Note:
+        words, kind = self._words, same[0].kind
+        count = sum(part.count for part in same)
+        text = (
+            words.singular_or_plural_text(key, count)
+            if kind in _COUNTED
+            else words.text(key, count=count)
+        )
+        names = words.system_names_of_workloads(name for part in same for name in part.workloads)
+        icon: str = kind
+        if kind is PartKind.STORAGE_SWITCH:
+            buildings = building_names(self._blueprint.sites[cluster.site], words.language)
+            names = tuple(
+                buildings[part.place.building - 1] for part in same if part.place.building
+            )
+        elif kind is PartKind.BACKUP and same[0].place.site:
+            names = (same[0].place.site,)
+        elif kind is PartKind.BACKUP_STORE:
+            text = self._backup_store_text_with_capacity(cluster.site) or text
+        elif kind is PartKind.WITNESS and any(part.clusters for part in same):
+            icon, names = HOST_WITNESS, (words.text("the-hosts"), *names)
+        label = words.label_for_wording_key(
+            "names.for" if kind is PartKind.WITNESS else "names", names
+        )
+        return Note(icon, text, label, tag, tuple(same), is_of_site=True)
 
     def _witness_note_with_its_device(self, note: Note, device: Part) -> Note:
         """Return one note for both, since each note outside a site is drawn as a place."""
