@@ -7,12 +7,11 @@ from collections.abc import Sequence
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.briefing import decision_kinds as kinds
-from knowledge.briefing.answers.opening import decisions_on_built_guest_clusters
-from knowledge.briefing.answers.replies import MethodChoice, NumberedDecision
+from knowledge.briefing.answers.replies import MethodChoice
 from knowledge.estate.assessment.model import Measure
 from knowledge.text.briefing.replies import method_choice_text
 from knowledge.text.estate.machine_sets import join_names_with_and
-from knowledge.text.search.customer_decisions import ChoiceText, DecisionText, decision_text
+from knowledge.text.search.customer_decisions import ChoiceText, DecisionText
 
 _MIN_RANGE = 3
 
@@ -73,12 +72,3 @@ def section_with_details(decision: kinds.Decision) -> str:
     if row.measure is Measure.SUPPORT:
         return "risks" if decision.findings else "scope"
     return "failures" if row.workload else "capacity"
-
-
-def opposed_guest_cluster_decisions(context: Context) -> list[NumberedDecision]:
-    """Return the decisions on guest clusters that are built against our advice."""
-    return [
-        own
-        for own in decisions_on_built_guest_clusters(context.advice)
-        if not decision_text(context.advice, own, context.language).agreement.is_in_order
-    ]

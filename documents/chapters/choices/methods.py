@@ -19,12 +19,12 @@ from documents.chapters.choices.method_cells import (
     what_method_adds_text,
 )
 from documents.chapters.choices.protection import has_safeguard
-from documents.chapters.decisions import opposed_guest_cluster_decisions
 from documents.chapters.options import verdict_cell, verdict_label_with_mark
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.products import Trait, has_trait
+from knowledge.briefing.answers.opening import opposed_guest_cluster_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import workloads_with_strictest_host_outage_limit
 from knowledge.briefing.protection import Safeguard
@@ -387,7 +387,7 @@ def _verdict_of_best_trial(context: Context, tried: Sequence[Trial]) -> _Verdict
 
 def _objection_text(context: Context, trial: Trial) -> str:
     """Return that we advise against the chosen method, if page one says so."""
-    opposed = (own.decision.workloads for own in opposed_guest_cluster_decisions(context))
+    opposed = (own.decision.workloads for own in opposed_guest_cluster_decisions(context.advice))
     is_opposed = trial.method.chosen and any(trial.case.table.name in names for names in opposed)
     return context.text("why_design.chosen-against-advice") if is_opposed else ""
 

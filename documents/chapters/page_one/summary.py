@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from documents.chapters import purchase, scope
-from documents.chapters.decisions import format_decision_numbers, opposed_guest_cluster_decisions
+from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, planned_changes, requirements
 from documents.chapters.page_one.titles import heading_or_bold_title
@@ -18,6 +18,7 @@ from facts.question_bank import UNKNOWN
 from knowledge.briefing.answers.opening import (
     decision_that_fixes_first_miss,
     decisions_on_built_guest_clusters,
+    opposed_guest_cluster_decisions,
 )
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.of_advice import vsphere_migrations
@@ -79,7 +80,7 @@ def _opening_paragraph(context: Context) -> str:
     advice, language = context.advice, context.language
     headline, remarks = headline_and_remarks(briefing_of(advice), language)
     layered = decisions_on_built_guest_clusters(advice)
-    opposed = opposed_guest_cluster_decisions(context)
+    opposed = opposed_guest_cluster_decisions(context.advice)
     in_decisions = [
         Unfollowed(name, "guest_layer", "guest-cluster")
         for own in layered

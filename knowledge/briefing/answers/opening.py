@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from knowledge.advice import Advice
+from knowledge.briefing.answers.agreement import agreement_on
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.briefing import briefing_of
@@ -41,4 +42,13 @@ def decisions_on_built_guest_clusters(advice: Advice) -> list[NumberedDecision]:
         numbered
         for numbered in numbered_decisions(advice)
         if (numbered.decision.topic, numbered.decision.current) == _TWO_LAYERS
+    ]
+
+
+def opposed_guest_cluster_decisions(advice: Advice) -> list[NumberedDecision]:
+    """Return the decisions on guest clusters that are built against our advice."""
+    return [
+        numbered
+        for numbered in decisions_on_built_guest_clusters(advice)
+        if not agreement_on(numbered, options_of(advice, numbered)).is_in_order
     ]

@@ -14,6 +14,7 @@ from facts.question_bank import NOT_STATED, UNKNOWN
 from facts.releases import release_sort_key, releases_allowed_by_answer
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
+from knowledge.estate.blueprint.backup import OWNED
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Cluster, Origin
 from knowledge.estate.blueprint.parts import Ownership
 from knowledge.estate.blueprint.purchase_terms import (
@@ -118,7 +119,7 @@ def ownership_from_answer(answer: Answer, otherwise: Ownership) -> Ownership:
 def backup_ownership(answers: Mapping[str, Answer]) -> Ownership:
     """Return whether a site's backup exists; unless that is specified, it does if the site does."""
     of_site = ownership_from_answer(answers["standing"], Ownership.NEW)
-    return ownership_from_answer(answers["existing.backup"], of_site)
+    return ownership_from_answer(answers[OWNED], of_site)
 
 
 def _parts_owned_by_site_in_operation(
