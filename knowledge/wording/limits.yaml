@@ -46,6 +46,7 @@ guest-cluster: {en: "VMs that share a disk in the inventory form one guest clust
 one-domain: {en: "Redundant domain controllers serve one domain.", ja: "冗長化したドメイン コントローラーは同一ドメインに属する。"}
 witness-path: {en: "The network path to the cloud or remote witness does not run through a VM of the cluster, such as a virtual firewall.", ja: "クラウドや他拠点のクォーラム監視へは、クラスター上の仮想マシン (仮想ファイアウォールなど) を経由せずに接続できる。"}
 existing-assurance: {en: "The existing SQL Server licences have Software Assurance.", ja: "保有する SQL Server のライセンスは、ソフトウェア アシュアランス付きである。"}
+existing-assurance.counted: {en: "The existing SQL Server licences cover {owned} and have Software Assurance.", ja: "SQL Server のライセンスは、{owned}分をソフトウェア アシュアランス付きで保有している。"}
 without-assurance.owned: {en: "Without it, they must cover {owned}.", ja: "付いていない場合は、{owned}分を保有している必要がある。"}
 without-assurance.ordered: {en: "Without it, {ordered} must be ordered.", ja: "付いていない場合は、{ordered}分の調達が必要である。"}
 without-assurance.owned-and-ordered: {en: "Without it, they must cover {owned}, and another {ordered} must be ordered.", ja: "付いていない場合は、{owned}分を保有したうえで、設計全体で{ordered}分を調達する必要がある。"}

@@ -36,8 +36,8 @@ RESTORED = "product: other, survive: {corruption: yes}, restore: {loss: 1 d, out
 
 def advised(workload="product: other", site="host_cores: 24", *, propose=True, **parts):
     storage = "shared_storage: {fc-san: yes}"
-    parts = {"design": "", "others": "", "more": "", "storage": storage, **parts}
-    text = DESIGN.format(workload=workload, site=site, size=SIZE, **parts)
+    parts = {"design": "", "others": "", "more": "", "storage": storage, "size": SIZE, **parts}
+    text = DESIGN.format(workload=workload, site=site, **parts)
     return finished(text, "2026-12-28", propose=propose)
 
 
@@ -78,10 +78,21 @@ def test_existing_licences_must_cover_more_even_if_nothing_is_ordered(release, c
     assert text.endswith(f"Without it, they must cover {cores} cores.")
 
 
+@pytest.mark.parametrize(("processors", "cores"), [(2, 4), (4, 4), (10, 10)])
+def test_existing_licences_with_assurance_cover_the_vcpus_and_at_least_four(processors, cores):
+    size = SIZE.replace("processors: 4", f"processors: {processors}")
+    advice = advised(SQL, EXISTING, size=size)
+    english, japanese = (told(advice, Premise.EXISTING_ASSURANCE, own) for own in ("en", "ja"))
+    assert f"licences cover {cores} Standard cores and have Software Assurance." in english
+    assert f"Standard {cores} コア分をソフトウェア アシュアランス付きで保有" in japanese
+
+
 def test_licences_for_hosts_of_unknown_cores_get_no_figure():
     text = told(advised(SQL, "standing: yes", propose=False), Premise.EXISTING_ASSURANCE)
-    assert "Enterprise core licences are needed; their number is unknown" in text
-    assert not any(map(str.isdigit, text))
+    with_assurance, without = text.split("Without it")
+    assert "cover 4 Standard cores" in with_assurance  # counted by the VM, whose vCPUs are known
+    assert "Enterprise core licences are needed; their number is unknown" in without
+    assert not any(map(str.isdigit, without))
 
 
 @pytest.mark.parametrize("site", ["host_cores: 24", EXISTING])

@@ -56,6 +56,12 @@ def sites_using_existing_sql_licences(blueprint: Blueprint) -> list[str]:
     return sorted(site for site in sites if "sql_licences" in blueprint.terms.for_site(site).owned)
 
 
+def sql_cores_taken_as_owned(blueprint: Blueprint) -> Mapping[str, int]:
+    """Return the cores by edition that existing licences must cover; empty if sizes are missing."""
+    cores = _sql_cores_needed(blueprint)
+    return cores.owned if cores.is_counted else {}
+
+
 def sql_cores_without_assurance(blueprint: Blueprint) -> SqlCores | None:
     """Return the core licences that the same VMs and hosts need without Software Assurance.
 

@@ -13,7 +13,11 @@ from knowledge.briefing.assumptions import (
     TypicalSizes,
 )
 from knowledge.briefing.subjects.free_ports import FreePorts
-from knowledge.briefing.subjects.premises import SqlCores, sql_cores_without_assurance
+from knowledge.briefing.subjects.premises import (
+    SqlCores,
+    sql_cores_taken_as_owned,
+    sql_cores_without_assurance,
+)
 from knowledge.estate.blueprint.backup import METHOD
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.capacity.replica_changes import RANGE
@@ -49,12 +53,9 @@ def assumption_text(blueprint: Blueprint, assumption: Assumption, language: str)
         return phrase("assessment.assumed-change.statement", language, **guidance()[RANGE].values)
     if isinstance(statement, FreePorts):
         return _free_ports_sentence(statement, language)
-    sentence = phrase(f"limits.{statement}", language)
-    if statement is Premise.EXISTING_ASSURANCE and (
-        cores := sql_cores_without_assurance(blueprint)
-    ):
-        return join_sentences((sentence, _without_assurance_sentence(cores, language)), language)
-    return sentence
+    if statement is Premise.EXISTING_ASSURANCE:
+        return _existing_sql_licences_text(blueprint, language)
+    return phrase(f"limits.{statement}", language)
 
 
 def size_question_names_text(questions: Iterable[str], language: str) -> str:
@@ -75,6 +76,17 @@ def _free_ports_sentence(needed: FreePorts, language: str) -> str:
         ports = phrase("limits.ports.at-least", language, ports=ports)
     key = "limits.free-ports.one" if needed.switches == 1 else "limits.free-ports"
     return phrase(key, language, switches=needed.switches, ports=ports)
+
+
+def _existing_sql_licences_text(blueprint: Blueprint, language: str) -> str:
+    """Return the cores that existing licences must cover, with Software Assurance and without."""
+    sentences = [phrase("limits.existing-assurance", language)]
+    if owned := sql_cores_taken_as_owned(blueprint):
+        cores = cores_by_edition_text(owned, language)
+        sentences = [phrase("limits.existing-assurance.counted", language, owned=cores)]
+    if without := sql_cores_without_assurance(blueprint):
+        sentences.append(_without_assurance_sentence(without, language))
+    return join_sentences(sentences, language)
 
 
 def _without_assurance_sentence(cores: SqlCores, language: str) -> str:
