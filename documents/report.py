@@ -244,7 +244,7 @@ def _appendix_blocks_by_name(context: Context) -> dict[str, list[str]]:
         "calculations.space": calculations.disk_space_calculation_section(context),
         "calculations.lines": calculations.replication_bandwidth_section(context),
         "calculations.licences": licences.licence_calculation_section(context),
-        "order.backup": purchase.backup_remarks_by_site(context, arithmetic=True),
+        "order.backup": purchase.backup_arithmetic_by_site(context),
         "order.witnesses": purchase.witnesses_to_configure(context),
     }
     if _has_vsphere_migration_waves(context):

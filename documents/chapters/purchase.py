@@ -185,16 +185,19 @@ def order_list_section(context: Context) -> Iterator[str]:
     notes = {
         site: [
             order_note_as_markdown(context, note)
-            for note in hardware_notes(context.assessment, site)
-            if note.key not in _ELSEWHERE
+            for note in _notes_beneath_order_list(context, site)
         ]
         for site in context.sites
     }
     if not (rows or any(notes.values())):
         yield context.text("front_page.buy.items", what=context.text("order.nothing"))
     yield from remarks_grouped_by_subject(context, notes, "site")
-    yield from backup_remarks_by_site(context, arithmetic=False)
     yield escape(context.text("order.not-covered"))
+
+
+def _notes_beneath_order_list(context: Context, site: str) -> list[Note]:
+    notes = (*hardware_notes(context.assessment, site), *backup_notes(context.blueprint, site))
+    return [note for note in notes if note.key not in (*_ELSEWHERE, *_BACKUP_ARITHMETIC)]
 
 
 def witnesses_to_configure(context: Context) -> Iterator[str]:
@@ -214,13 +217,13 @@ def witnesses_to_configure(context: Context) -> Iterator[str]:
         yield from context.table_with_caption(context.text("order.witnesses"), head, rows, (3,))
 
 
-def backup_remarks_by_site(context: Context, *, arithmetic: bool) -> Iterator[str]:
-    """Yield either the arithmetic behind each site's backup, or what the restores rely on."""
+def backup_arithmetic_by_site(context: Context) -> Iterator[str]:
+    """Yield, for the appendix, the arithmetic behind each site's backup."""
     notes = {
         site: [
             order_note_as_markdown(context, note)
             for note in backup_notes(context.blueprint, site)
-            if (note.key in _BACKUP_ARITHMETIC) == arithmetic
+            if note.key in _BACKUP_ARITHMETIC
         ]
         for site in context.sites
     }

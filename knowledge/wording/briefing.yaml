@@ -10,7 +10,7 @@ note: {en: "Figures are worst-case estimates, with the target in parentheses: th
 note.strictest: {en: "A row shows the strictest target of its systems.", ja: "各行には最も厳しい目標を記載。"}
 rest: {en: "The other {vms}", ja: "その他の{vms}"}
 site-lost: {en: "Loss of {site}", ja: "{site}の被災"}
-note.stateless: {en: "Stateless VMs lose changes to settings and content that are not yet on their replica, standby or backup.", ja: "ステートレスでも、復旧先に未反映の設定とコンテンツは損失の対象。"}
+note.stateless: {en: "Stateless VMs lose changes to settings and content that are not yet on their replica, standby or backup.", ja: "ステートレスでも、復旧先に未反映の設定とコンテンツは失われる。"}
 note.clean-up: {en: "For data corruption, finding the damage and cleaning up after an attack are not included.", ja: "データ破損時の値は、発見までの時間と調査・駆除を除く。"}
 note.preset: {en: "† marks an assumed target that nobody has confirmed.", ja: "† は未確認の想定値。"}
 limit: {en: "({time})", ja: "({time})"}

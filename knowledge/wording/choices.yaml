@@ -24,7 +24,7 @@ default.monitoring.heartbeat: {en: "The cluster restarts a VM whose operating sy
 default.monitoring.heartbeat-and-services: {en: "A VM also restarts when a watched service keeps failing.", ja: "監視するサービスが停止を繰り返す場合も再起動する。"}
 default.replica_authentication.kerberos: {en: "Within one domain or a trust, it needs no certificates. The traffic is not encrypted.", ja: "同じドメインか信頼関係のあるドメインの間では、証明書が不要である。通信は暗号化されない。"}
 default.replica_authentication.certificate: {en: "Certificates encrypt the traffic and need no common domain; the alternative, Kerberos, does not encrypt.", ja: "代替方式の Kerberos と異なり通信が暗号化され、共通のドメインも不要である。"}
-default.replica_interval.5-minutes: {en: "It is usual, and no requirement calls for less.", ja: "標準の間隔であり、これより短くする要件はない。"}
+default.replica_interval.5-minutes: {en: "This is the usual interval, and no requirement needs a shorter one.", ja: "標準の間隔であり、これより短くする要件はない。"}
 default.placement.dynamic: {en: "Any host may run any VM, so the load can be spread as needed.", ja: "仮想マシンをどのホストでも稼働できるようにし、負荷に応じて分散する。"}
 default.disk_format.vhd: {en: "VHD is the format that these hosts can use.", ja: "このホストで使用できる形式は VHD である。"}
 wished.disk_format.vhd: {en: "VHDX is recommended from Windows Server 2012 on; older hosts can use only VHD.", ja: "Windows Server 2012 以降では VHDX が推奨される。それより前のホストで使用できる形式は VHD だけである。"}

@@ -12,8 +12,8 @@ ratio: {en: "The ratio of vCPUs to cores is {n}:1.", ja: "プロセッサは、1
 ratio.parts: {en: "The ratio of vCPUs to cores is {parts}.", ja: "1 コアあたりの vCPU 数は、{parts}である。"}
 ratio.part: {en: "{n}:1 for {whom}", ja: "{whom}が {n}"}
 used-space: {en: "Virtual disks count with the space in use.", ja: "仮想ディスクは、使用量で算定する。"}
-reading: {en: "Disk space includes checkpoints, logs and free space. Use is rounded up; the highest is bold.", ja: "ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、最大値を太字で示す。"}
-reading.packed: {en: "Disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
+reading: {en: "The hosts' own use is deducted. Disk space includes checkpoints, logs and free space. Use is rounded up; the highest is bold.", ja: "使用可能量は、ホスト自身の使用分を除く。ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、最大値を太字で示す。"}
+reading.packed: {en: "The hosts' own use is deducted. Disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "使用可能量は、ホスト自身の使用分を除く。ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
 first-copy: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; a faster link shortens that.", ja: "{target}への初期レプリケーションでは全データを送る。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまでレプリカからは復旧できないため、待てない場合は回線を一時的に増速する。"}
 first-copy.carry: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; using external media shortens that.", ja: "{target}への初期レプリケーションでは全データを送る。{size} の転送には、{mbps} Mbps で{time}かかる。完了までは復旧に使えないため、急ぐ場合は外部メディアで搬送する。"}
 range: {en: "Where the daily change of data is assumed, the bandwidth is a range, and its upper end counts.", ja: "1 日の変更量を仮定した回線は、必要な帯域幅を範囲で示し、上限の値で判定する。"}

@@ -14,7 +14,7 @@ total: {en: "Total at the prices entered: {total}.", ja: "入力された単価�
 total-so-far: {en: "The items that have a price come to {total}; the others are not priced yet.", ja: "単価のある品目の小計は{total}である。その他の品目は、単価が未定である。"}
 total-incomplete: {en: "The priced items come to {total}. For a total, and for the ranking, these still need a price: {items}.", ja: "単価のある品目の小計は{total}である。合計の算出と構成案の順位付けには、次の品目の単価が必要である: {items}。"}
 unconfirmed: {en: "{mark} Could not be confirmed in Microsoft's own terms. Have the reseller confirm it before ordering.", ja: "{mark} Microsoft の製品条項では確認できていない。発注前に販売店に確認すること。"}
-not-covered: {en: "Not included: client access licences (CALs), other software, certificates, boot drives, uplinks, cables, racks, power and support.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、証明書、起動用ドライブ、アップリンク、ケーブル、ラック、電源、保守は含まない。"}
+not-covered: {en: "Not included: client access licences (CALs), other software, certificates, boot drives, uplinks, cables, racks, power, and support contracts that are not listed.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、証明書、起動用ドライブ、アップリンク、ケーブル、ラック、電源、記載のない保守契約は含まない。"}
 column.site: {en: "Site", ja: "サイト"}
 column.item: {en: "Item", ja: "品目"}
 column.to-configure: {en: "To configure", ja: "設定するもの"}

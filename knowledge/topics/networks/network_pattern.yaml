@@ -128,8 +128,8 @@
     management and VMs, which share two teamed ports.
   ja: Microsoft の Azure Local 向け参照パターンでは、ストレージの通信に専用の 2 ポートを割り当てるため、チーミングした 2 ポートを共用する管理用や仮想マシンの通信と競合しない。
   sources:
-    - {id: azure-local-storage-switched, section: Scenarios; Physical connectivity components}
     - {id: azure-local-network-design, section: "Network intent: Group management and compute traffic"}
+    - {id: azure-local-storage-switched, section: Scenarios; Physical connectivity components}
     - {id: azure-local-san-networks, section: Network traffic types}
   applies: {host: ">=2016"}
   strength: recommended
