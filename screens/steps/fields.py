@@ -73,4 +73,4 @@ def show_checkbox_for_answers(
     def edit(checked: bool) -> None:
         commit_answer_edits(place, ticked if checked else dict.fromkeys(ticked, cleared))
 
-    show_controlled_widget(st.checkbox, label, key, shown, edit, help=help_text or None)
+    show_controlled_widget(st.checkbox, label, key, shown, edit, help=help_text or None, wrap=True)

@@ -120,9 +120,8 @@ def _show_azure_and_offsite_backup_fields(design: Design, place: Place) -> None:
         label = by_id("site")[question].label[current_language()]
         checked = todays_answers_at(design, place).get(question) == "yes"
         with column:
-            show_controlled_widget(
-                st.checkbox, label, key, checked, partial(_commit_yes_or_no_answer, place, question)
-            )
+            commit = partial(_commit_yes_or_no_answer, place, question)
+            show_controlled_widget(st.checkbox, label, key, checked, commit, wrap=True)
             if question == _OFFSITE_BACKUP and not checked:
                 _show_note_on_new_offsite_backup(design, place)
             show_applicable_fields_in_grid(place, figures, 1, PLAIN)

@@ -121,6 +121,7 @@ def _show_tier_checkbox(position: int, question: str) -> bool:
         key=key,
         on_change=_commit_tier_answer,
         args=(position, question, key),
+        wrap=True,
     )
 
 
