@@ -284,7 +284,7 @@ def _sum_into_one_item(context: Context, lines: Sequence[WordedItem]) -> Item:
 def _quantities_by_site_text(context: Context, totals_by_site: dict[str, Item]) -> str:
     """Return text on how many go to each site. Sites with equal numbers are named together."""
     if len(totals_by_site) == 1 or all(map(has_placeholder_quantity, totals_by_site.values())):
-        return escape(names_for_cell([*totals_by_site], context.language))
+        return escape(names_for_cell([*totals_by_site], context.language, counted_as="sites"))
     alike = group_by_key(
         (quantity_with_counter_word(item, context.language), site)
         for site, item in totals_by_site.items()

@@ -14,4 +14,5 @@ site.start: {en: "The {count} at {name}", ja: "{name}の{count}"}
 except: {en: "the {count} other than {name}", ja: "全体から{name}を除いた{count}"}
 except.start: {en: "The {count} other than {name}", ja: "全体から{name}を除いた{count}"}
 some: {en: "{names} and more ({count})", ja: "{names}など{count}"}
-more: {en: "{names} and {count} more", ja: "{names}、ほか {count} 件"}
+in-all: {en: "{count} in all", ja: "計 {count} 件"}
+systems: {en: "{count} systems", ja: "{count} システム"}

@@ -41,7 +41,7 @@ def test_four_typical_machines_keep_their_cluster_until_the_limits_are_confirmed
         user.press(f"add-role-{role}")
     assert_that_looking_changes_nothing(user)
     expect(driver.widget(user.page, "answer-cluster")).to_contain_text("Cluster of 2 hosts")
-    expect(driver.widget(user.page, "what-happens")).to_contain_text("assumed limit")
+    expect(driver.widget(user.page, "what-happens")).to_contain_text("assumed target")
     driver.tab(user.page, "needs", "en")
     user.press("tier-confirm-1")
     driver.tab(user.page, "overview", "en")

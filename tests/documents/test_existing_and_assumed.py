@@ -123,7 +123,9 @@ def test_a_witness_disk_is_configured_and_not_bought():
     assert any(item.kind is Kind.WITNESS for item in assessment_of(advice).order_items)
 
 
-@pytest.mark.parametrize(("names", "end"), [("ABCDEFGH", "G, H"), ("ABCDEFGHIJ", "H and 2 more")])
+@pytest.mark.parametrize(
+    ("names", "end"), [("ABCDEFGH", "G, H"), ("ABCDEFGHIJ", "H and more (10 systems)")]
+)
 def test_a_cell_lists_at_most_eight_names(names, end):
     assert system_names_with_vm_counts(names, "en").endswith(end)
 

@@ -77,12 +77,13 @@ def display_name_for_subjects(
     return join_names_with_and(unique, language)
 
 
-def names_for_cell(names: Sequence[str], language: str) -> str:
-    """List the names that fit into a table cell, and count the others."""
+def names_for_cell(names: Sequence[str], language: str, *, counted_as: str = "in-all") -> str:
+    """List the names that fit into a table cell, with their total if some are left out."""
     listed = comma_list(names[:MAX_IN_CELL], language)
-    if others := names[MAX_IN_CELL:]:
-        return phrase("machine_sets.more", language, names=listed, count=f"{len(others):,}")
-    return listed
+    if len(names) <= MAX_IN_CELL:
+        return listed
+    total = phrase(f"machine_sets.{counted_as}", language, count=f"{len(names):,}")
+    return phrase("machine_sets.some", language, names=listed, count=total)
 
 
 def name_for_vms_of_workloads(
@@ -193,6 +194,7 @@ def system_names_with_vm_counts(systems: Iterable[str], language: str) -> str:
             for name, count in counts.most_common()
         ],
         language,
+        counted_as="systems",
     )
 
 
