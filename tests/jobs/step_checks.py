@@ -13,6 +13,7 @@ from knowledge.briefing.answers.replies import numbered_decisions, unmatched_rep
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.remaining_risks import is_survived
+from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.proposals.as_built import built_platforms
@@ -136,7 +137,12 @@ def assert_choice_acts(advice, numbered, choice):
     assert_survives_saving(design)
     after, name = fresh_advice(design, advice), f"{numbered.id} {choice.id}"
     was, now = (
-        (result_of(own), briefing_of(own).conditions, assessment_of(own).order_items)
+        (
+            result_of(own),
+            briefing_of(own).conditions,
+            assessment_of(own).order_items,
+            workloads_lost_with_site(briefing_of(own)),
+        )
         for own in (advice, after)
     )
     assert was != now, f"{name} changes nothing"

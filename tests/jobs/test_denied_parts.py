@@ -5,8 +5,10 @@ from dataclasses import replace
 import pytest
 
 from facts.design_file import parse
-from hyperv_ha_advisor import assess, report
+from hyperv_ha_advisor import assess, choose, report
+from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.briefing import briefing_of
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import THIRD_PLACE
 from knowledge.search.changes import Point, design_with_changes
 from tests.jobs.step_checks import assert_survives_saving
@@ -63,6 +65,25 @@ def test_a_denied_way_of_replication_is_not_built(design, topic, kind):
     assert kind not in {part.kind for part in parts_of(denied)}
     assert about(denied, topic).is_made
     assert_survives_saving(denied)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("site", ["A", "B"])
+def test_a_denial_at_either_end_leaves_no_recovery_that_counts_on_the_arrays(site):
+    design = two_sites("array-replication")
+    asked = (own for own in numbered_decisions(assess(design).advice) if site in own.decision.sites)
+    decision = next(own for own in asked if own.decision.topic == "mirror")
+    put_back = replace(design, own_words=choose(design, decision.id, "deny").own_words)
+    statuses = [
+        {
+            row.status
+            for row in assess(own).assessment.rows
+            if row.workload == "Apps" and row.event is Event.SITE
+        }
+        for own in (design, put_back)
+    ]
+    assert statuses[0] == {"met"}
+    assert "not-met" in statuses[1]
 
 
 @pytest.mark.sweep

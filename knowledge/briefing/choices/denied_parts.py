@@ -7,16 +7,10 @@ from collections.abc import Iterator
 from facts.tiers import COPY_INTERVAL
 from knowledge.briefing.decision_kinds import Edit
 from knowledge.estate.assessment.conditions import Condition
-from knowledge.estate.assessment.provisos import Proviso
+from knowledge.estate.assessment.provisos import REPLICATING_PART, Proviso
 from knowledge.estate.blueprint.model import Blueprint, Origin
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Part, PartKind
 from knowledge.search.changes import Point
-
-_REPLICATING_PART = {
-    Proviso.SECOND_ARRAY: PartKind.REPLICATION_LICENCE,
-    Proviso.MIRROR: PartKind.REPLICATION_LICENCE,
-    Proviso.VENDOR_COPY: PartKind.REPLICATION_SOFTWARE,
-}
 
 
 def answers_without_parts(blueprint: Blueprint, condition: Condition) -> tuple[Edit, ...]:
@@ -25,7 +19,7 @@ def answers_without_parts(blueprint: Blueprint, condition: Condition) -> tuple[E
     for part in blueprint.infrastructure:
         if part.site not in condition.sites:
             continue
-        if part.kind is _REPLICATING_PART.get(condition.proviso):
+        if part.kind is REPLICATING_PART.get(condition.proviso):
             edits += _without_replication(blueprint, part, condition.proviso)
         elif condition.proviso is Proviso.THIRD_PLACE and part.place == THIRD_PLACE:
             edits += _without_third_place(blueprint, part)

@@ -21,6 +21,7 @@ from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.model import Row, Unchecked
 from knowledge.estate.assessment.provisos import (
     ON_PARTS,
+    REPLICATING_PART,
     Proviso,
     provisos_for_disaster_recovery,
     sites_by_disaster_proviso,
@@ -183,6 +184,12 @@ def denials_of_condition(
         for effect in effects.effects_of_incident(incident)
         if provisos_for_disaster_recovery(effect, blueprint, sites)
     }
+    relying.update(  # replication fails as well if the site that receives it cannot do its part
+        name
+        for part in blueprint.infrastructure
+        if part.kind is REPLICATING_PART.get(condition.proviso) and part.site in condition.sites
+        for name in part.workloads
+    )
     of_design = Effect(reason, status="not-met", reason=reason)
     measures = Measures.DATA if condition.proviso in _ON_COPIES else Measures.OUTAGE
     of_recovery = replace(of_design, event=Event.SITE, measures=measures)

@@ -38,6 +38,11 @@ class Proviso(StrEnum):
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)
 ON_PARTS = (*_OF_MIRRORS, Proviso.VENDOR_COPY, Proviso.THIRD_PLACE, Proviso.RESTORE_HOSTS)
+REPLICATING_PART = {
+    Proviso.SECOND_ARRAY: PartKind.REPLICATION_LICENCE,
+    Proviso.MIRROR: PartKind.REPLICATION_LICENCE,
+    Proviso.VENDOR_COPY: PartKind.REPLICATION_SOFTWARE,
+}
 
 
 def sites_by_disaster_proviso(
