@@ -14,7 +14,6 @@ from streamlit.delta_generator import DeltaGenerator
 from knowledge.briefing import checks
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.deciding_rules import sites_by_vm_count
-from knowledge.estate.assessment.risks import MAX_NAMED
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.cheaper_model import cheaper_hosts_if_unsigned
 from knowledge.search.proposals.variants import variant_of
@@ -31,6 +30,9 @@ from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
 from screens.versions import since
+
+_MAX_RISKS_NAMED = 2
+"""With more, the rows no longer fit a laptop's screen in Japanese."""
 
 
 def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
@@ -109,7 +111,7 @@ def _show_summary_rows_and_risks(index: Index) -> None:
 
 def _show_risk_count_and_first_names(index: Index) -> None:
     if names := remaining_risk_titles(index.advice, current_language()):
-        titles = names[:MAX_NAMED]
+        titles = names[:_MAX_RISKS_NAMED]
         label = ui_text("screens.row.risks", count=len(names))
         st.container(key="result-risks").markdown(f"**{label}**: {escaped(' / '.join(titles))}")
 
