@@ -58,7 +58,7 @@ def test_a_version_is_signed_and_compared_in_dialogs(open_page, tmp_path):
     widget(page, "open-sign").get_by_role("button").press("Enter")
     dialog.get_by_label(phrase("screens.versions.name", "en")).fill("1.0")
     dialog.get_by_label(phrase("screens.versions.signer", "en")).fill("A. Sato")
-    page.keyboard.press("Enter")
+    widget(page, "sign-now").get_by_role("button").press("Enter")
     expect(dialog).to_have_count(0)
     expect(widget(page, "documents-buttons")).to_contain_text("A. Sato")
     settle(page)

@@ -39,7 +39,7 @@ def test_too_short_a_retention_is_reported_with_its_cure(open_page, language, si
     user.choose(user.field("site", site, "main", "backup.isolated"), yes)
     for step in ("fixed", "follow-up", "result"):
         user.next(step)
-    heading = phrase("briefing.incident.corruption", language)
+    heading = phrase("briefing.failure.corruption", language)
     expect(widget(user.page, "status-not-met")).to_be_visible()
     expect(widget(user.page, "what-happens")).to_contain_text(heading)
     rationale = user.rationale()
