@@ -190,6 +190,7 @@
         host_count: 2
         shared_storage: {s2d: yes}
         witness: {share: device}
+        existing: {witness_device: yes}
     workloads:
       - {name: APP, site: Branch, product: other, survive: {host: yes}}
   expect:
