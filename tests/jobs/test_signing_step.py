@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from documents.report import report
+from facts.design import Entity
 from facts.design_file import load, parse, write
 from facts.sections.own_words import OwnWords
 from knowledge.briefing.answers.choosing import design_with_choice
@@ -15,6 +16,7 @@ from knowledge.briefing.approval.approving import approved
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
+from knowledge.search.proposals.decided.holding import decided_answers
 from knowledge.search.proposals.open_points import with_proposed_answers
 from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.proposals.variants import proposal_of, taken
@@ -166,6 +168,21 @@ def test_names_the_cover_and_own_words_do_not_reopen_the_proposal(design):
 )
 def test_any_other_edit_reopens_the_proposal(design, place, edit):
     assert signed_proposal(with_answers_at_place(design, place, edit)) is None
+
+
+@pytest.mark.parametrize("edit", [{"memory": 24}, {"tolerated.outage": 60}, {"processors": 6}])
+def test_a_system_that_is_edited_and_then_renamed_keeps_its_signed_architecture(design, edit):
+    edited = with_answers_at_place(design, APPS, edit)
+    renamed = with_site_or_workload_renamed(edited, APPS, "Tills")
+    held = decided_answers(edited)["workload", ("Apps",)]
+    assert decided_answers(renamed)["workload", ("Tills",)] == held
+
+
+def test_another_system_in_place_of_a_signed_one_is_proposed_anew(design):
+    answers = {"site": "Main", "product": "other", "memory": 4, "processors": 1, "disk_gb": 40}
+    others = [own for own in design.workloads if own.name != "Apps"]
+    exchanged = replace(design, workloads=(*others, Entity("Tills", answers)))
+    assert ("workload", ("Tills",)) not in decided_answers(exchanged)
 
 
 def test_a_deleted_answer_does_not_come_back_as_a_proposal(signed_under_other_knowledge):

@@ -18,7 +18,8 @@ from knowledge.search.proposals.taking import taken
 
 _Answer = TypeVar("_Answer")
 _NAMING_A_SITE = ("site", "second_copy.site")
-_RECOGNISED_BY = ("role", "product", "memory", "tolerated.outage")
+_KIND = ("role", "product")
+_RECOGNISED_BY = (*_KIND, "memory", "tolerated.outage")
 _TITLE_BLOCK = ("project", "customer", "author", "reviewer", "version", "as_of")
 _PROPOSED_UP_TO_1_6 = frozenset(
     {
@@ -95,17 +96,26 @@ def _entity_counts(design: Design) -> tuple[int, int]:
 def _signed_and_present(
     signed: Sequence[Entity], present: Sequence[Entity]
 ) -> Iterator[tuple[Entity, Entity]]:
-    """Pair the entities by name, and the renamed ones in turn with those of the same kind."""
-    by_name, names = {entity.name: entity for entity in signed}, {entity.name for entity in present}
-    renamed: dict[object, list[Entity]] = {}
-    for entity in reversed(signed):
-        if entity.name not in names:
-            renamed.setdefault(tuple(map(entity.answers.get, _RECOGNISED_BY)), []).append(entity)
-    for entity in present:
-        if entity.name in by_name:
-            yield by_name[entity.name], entity
-        elif alike := renamed.get(tuple(map(entity.answers.get, _RECOGNISED_BY))):
-            yield alike.pop(), entity
+    """Pair the entities by name, and the renamed ones in turn with those of the same kind.
+
+    One that was edited as well as renamed is recognised by its product and most of its answers.
+    """
+    names = {entity.name for entity in present}
+    pairs = {entity.name: entity for entity in signed if entity.name in names}
+    for questions in (_RECOGNISED_BY, _KIND):
+        paired = {entity.name for entity in pairs.values()}
+        renamed: dict[object, list[Entity]] = {}
+        for entity in (own for own in reversed(signed) if own.name not in paired):
+            renamed.setdefault(tuple(map(entity.answers.get, questions)), []).append(entity)
+        for entity in (own for own in present if own.name not in pairs):
+            alike = renamed.get(tuple(map(entity.answers.get, questions)))
+            if alike and (questions is _RECOGNISED_BY or _keeps_most_answers(alike[-1], entity)):
+                pairs[entity.name] = alike.pop()
+    return ((pairs[entity.name], entity) for entity in present if entity.name in pairs)
+
+
+def _keeps_most_answers(signed: Entity, present: Entity) -> bool:
+    return 2 * len(present.answers.items() & signed.answers.items()) > len(present.answers)
 
 
 def signed_entities(design: Design, signed: Design) -> Iterator[SignedEntity]:
