@@ -310,3 +310,13 @@ def test_a_recovery_pool_that_was_kept_in_1_7_stays():
     kept = released("kept-recovery-pool")
     blueprints = (assess(own).assessment.blueprint for own in (kept, undecided(kept)))
     assert [own.clusters_at("Far")[0].storage.kind for own in blueprints] == ["s2d", "iscsi"]
+
+
+def test_a_tiny_recovery_site_gets_its_ordinary_switch_back_with_its_one_host():
+    design = stored_design("adopted-beside-a-tiny-site")
+    back = taken(taken(design, RECOVERY, "two-hosts"), RECOVERY, "one-host")
+    for own in (design, back):
+        items = assess(own).assessment.order_items
+        assert [item.of for item in items if (item.site, item.kind) == ("Depot", "switch")] == [
+            "1g"
+        ]
