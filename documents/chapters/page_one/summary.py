@@ -80,7 +80,7 @@ def _opening_paragraph(context: Context) -> str:
     advice, language = context.advice, context.language
     headline, remarks = headline_and_remarks(briefing_of(advice), language)
     layered = decisions_on_built_guest_clusters(advice)
-    opposed = opposed_guest_cluster_decisions(context.advice)
+    opposed = opposed_guest_cluster_decisions(advice)
     in_decisions = [
         Unfollowed(name, "guest_layer", "guest-cluster")
         for own in layered

@@ -102,14 +102,14 @@ def _signed_and_present(
     """
     names = {entity.name for entity in present}
     pairs = {entity.name: entity for entity in signed if entity.name in names}
-    for questions in (_RECOGNISED_BY, _KIND):
+    for questions, is_conclusive in ((_RECOGNISED_BY, True), (_KIND, False)):
         paired = {entity.name for entity in pairs.values()}
         renamed: dict[object, list[Entity]] = {}
         for entity in (own for own in reversed(signed) if own.name not in paired):
             renamed.setdefault(tuple(map(entity.answers.get, questions)), []).append(entity)
         for entity in (own for own in present if own.name not in pairs):
             alike = renamed.get(tuple(map(entity.answers.get, questions)))
-            if alike and (questions is _RECOGNISED_BY or _keeps_most_answers(alike[-1], entity)):
+            if alike and (is_conclusive or _keeps_most_answers(alike[-1], entity)):
                 pairs[entity.name] = alike.pop()
     return ((pairs[entity.name], entity) for entity in present if entity.name in pairs)
 

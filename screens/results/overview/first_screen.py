@@ -32,7 +32,7 @@ from screens.streamlit_support.language import current_language, ui_text
 from screens.versions import since
 
 _MAX_RISKS_NAMED = 2
-"""With more, the rows no longer fit a laptop's screen in Japanese."""
+"""As many as fit beneath the rows on a laptop's screen in Japanese."""
 
 
 def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
