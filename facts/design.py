@@ -38,6 +38,7 @@ class Entity:
     ``assumed`` are the presets of a tier that nobody has confirmed; they are among the answers.
     ``typical_size`` says that a workload's sizes came with its role.
     ``today`` has the present value, or None, of each answer that is planned (``facts.planned``).
+    ``specified`` has the user's answers while a search counts decided proposals among ``answers``.
     """
 
     name: str
@@ -52,6 +53,14 @@ class Entity:
     typical_size: bool = field(default=False, compare=False)
     today: Mapping[str, Value | None] = field(default_factory=dict)
     imported_name: str = field(default="", compare=False)
+    specified: Mapping[str, Value] | None = None
+
+    @property
+    def as_specified(self) -> Entity:
+        """The entity without decided proposals, which shows what the user left to the advisor."""
+        if self.specified is None:
+            return self
+        return replace(self, answers=self.specified, specified=None)
 
     def is_assumed(self, question: str) -> bool:
         """Return whether the answer to a question is a preset that nobody has confirmed."""

@@ -96,7 +96,7 @@ class BranchSearch:
         return advice if any(_has_cluster(advice, site) for site in sites) else None
 
     def _may_have_one_host(self, site: Entity) -> bool:
-        stated = site.answers.get("host_count") == 1 and storage_is_open(site)
+        stated = site.answers.get("host_count") == 1 and storage_is_open(site.as_specified)
         return (
             hosts_are_to_be_bought(site)
             and (is_open_to_proposal(site.answers, "host_count") or stated)

@@ -40,20 +40,19 @@ def hosts_are_to_be_bought(site: Entity) -> bool:
 
 
 def sites_with_open_platform(design: Design) -> tuple[Entity, ...]:
-    """Return the sites whose storage, host count or use of a second building is undecided."""
-    return tuple(
-        site
-        for site in design.sites
-        if storage_is_open(site)
-        or any(
-            is_open_to_proposal(site.answers, question) for question in ("host_count", TWO_PLACES)
-        )
+    """Return the sites whose storage, host count or use of a second building is not specified."""
+    return tuple(site for site in design.sites if _is_platform_open(site.as_specified))
+
+
+def _is_platform_open(site: Entity) -> bool:
+    return storage_is_open(site) or any(
+        is_open_to_proposal(site.answers, question) for question in ("host_count", TWO_PLACES)
     )
 
 
 def leaves_architecture_open(design: Design) -> bool:
     """Tell whether storage, hosts or a deployment are left to be proposed."""
-    asked = (workload.answers.get("deployment") == PROPOSE for workload in design.workloads)
+    asked = (own.as_specified.answers.get("deployment") == PROPOSE for own in design.workloads)
     return bool(sites_with_open_platform(design)) or any(asked)
 
 

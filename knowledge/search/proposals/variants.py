@@ -14,7 +14,6 @@ from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.advice_pool import AdvicePool
-from knowledge.search.proposals.answers.tiny_sites import propose_1_gbps_network_if_tiny
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
 from knowledge.search.proposals.decided.holding import (
@@ -264,17 +263,7 @@ def _best_variant_keeping(design: Design, decided: Decided, pool: AdvicePool) ->
     complete = with_proposed_answers(
         replace(design, proposed=best.design.proposed), as_proposals(decided)
     )
-    # The search saw the decided hosts as the user's, for which it proposes no slower network.
-    advice = pool.advise(complete)
-    networks = {
-        f"site:{site.name}": {
-            key: value
-            for key, value in propose_1_gbps_network_if_tiny(advice, site).items()
-            if key not in decided.get(("site", (site.name,)), ())
-        }
-        for site in design.sites
-    }
-    return Variant(best.pattern, pool.advise(with_proposed_answers(complete, networks)))
+    return Variant(best.pattern, pool.advise(complete))
 
 
 def _reusable_advices(advice: Advice | None) -> list[Advice]:

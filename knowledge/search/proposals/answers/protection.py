@@ -191,7 +191,7 @@ def may_propose_protection(design: Design, workload: Entity) -> bool:
 
     It may on request, or where the site is still being planned.
     """
-    stated, site = workload.answers.get("deployment"), workload.answers.get("site")
+    stated, site = workload.as_specified.answers.get("deployment"), workload.answers.get("site")
     if site is not None and not hosts_are_to_be_bought(design.site(str(site))):
         return stated == PROPOSE  # what runs is judged as it is, whatever is planned elsewhere
     planned = stated is None and site is not None

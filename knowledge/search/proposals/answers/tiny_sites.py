@@ -32,7 +32,7 @@ _NETWORK_PLAN = ("networks.", "live_migration.", "s2d.network")
 
 def propose_1_gbps_network_if_tiny(advice: Advice, site: Entity) -> dict[str, Value]:
     """Propose 1 Gbps for a tiny site, and one switch if every workload can wait for a new one."""
-    if not (_network_is_open(site) and is_tiny_site(advice.design, site)):
+    if not (_network_is_open(site.as_specified) and is_tiny_site(advice.design, site)):
         return {}
     blueprint = blueprint_of(advice)
     if not _has_no_cluster_or_storage_traffic(blueprint, site.name) or _has_link_faster_than_1_gbps(

@@ -123,7 +123,16 @@ def with_decided_stated(design: Design, decided: Decided) -> Design:
         }
         for owner, answers in decided.items()
     }
-    return taken(replace(design, proposed=as_proposals(stated)))
+    fixed = taken(replace(design, proposed=as_proposals(stated)))
+    return replace(
+        fixed,
+        sites=tuple(map(_with_specified_answers, fixed.sites, design.sites)),
+        workloads=tuple(map(_with_specified_answers, fixed.workloads, design.workloads)),
+    )
+
+
+def _with_specified_answers(fixed: Entity, given: Entity) -> Entity:
+    return fixed if fixed.answers == given.answers else replace(fixed, specified=given.answers)
 
 
 def as_held_answers(decided: Decided) -> tuple[ChosenAnswer, ...]:
