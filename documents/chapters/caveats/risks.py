@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from documents.chapters.caveats import risk_texts
 from documents.chapters.decisions import format_decision_numbers
@@ -10,6 +10,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
 from knowledge.briefing.answers.page_one_risks import decisions_on_risk
 from knowledge.briefing.emphasis.preparations import preparations_for
+from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
 from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.estate.assessment.findings import findings_of
@@ -72,6 +73,8 @@ def _row_with_decision(context: Context, risk: RemainingRisk) -> list[str]:
 def _remaining_risk_row(context: Context, risk: RemainingRisk) -> list[str]:
     if isinstance(risk.cause, SinglePoint):
         return _single_point_of_failure_row(context, risk.cause)
+    if isinstance(risk.cause, LocalBackups):
+        return _local_backups_row(context, risk.cause)
     if risk.cause is not None:
         return _risk_row(context, risk.cause)
     return [
@@ -82,10 +85,26 @@ def _remaining_risk_row(context: Context, risk: RemainingRisk) -> list[str]:
     ]
 
 
+def _local_backups_row(context: Context, local: LocalBackups) -> list[str]:
+    effect = context.text("limits.local-backups.effect")
+    if lost := local.lost_workloads:
+        effect = context.text("limits.local-backups.lost", whom=context.display_names(lost))
+    return [
+        context.text("limits.local-backups"),
+        _sites_cell(context, local.sites),
+        effect,
+        context.text("limits.local-backups.remedy"),
+    ]
+
+
+def _sites_cell(context: Context, sites: Sequence[str]) -> str:
+    return context.display_names(sites, "site", start=True) if len(context.sites) > 1 else ""
+
+
 def _single_point_of_failure_row(context: Context, point: SinglePoint) -> list[str]:
     return [
         prose(single_point_risk_title(point, context.language)),
-        context.display_names(point.sites, "site", start=True) if len(context.sites) > 1 else "",
+        _sites_cell(context, point.sites),
         escape(stopped_systems_text(context.blueprint, point, context.language)),
         escape(mitigation_text(point, context.language)),
     ]

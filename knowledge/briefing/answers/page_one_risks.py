@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
 from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.estate.assessment.risks import Risk
@@ -39,7 +40,13 @@ class SiteNeeded:
 
 def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecision]:
     """Return the decisions that settle a risk."""
-    return [own for own in numbered_decisions(advice) if risk.kind in own.decision.findings]
+    found = [own for own in numbered_decisions(advice) if risk.kind in own.decision.findings]
+    if not isinstance(risk.cause, LocalBackups):
+        return found
+    # A site that has its copy gets this decision too, and one that misses a requirement gets none.
+    sites = set(risk.cause.sites)
+    found = [own for own in found if sites.intersection(own.decision.sites)]
+    return found if sites <= {site for own in found for site in own.decision.sites} else []
 
 
 def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
@@ -49,12 +56,17 @@ def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
         risk
         for risk in remaining_risks(advice)
         if risk.kind not in topics
-        if isinstance(risk.cause, SinglePoint)
-        or risk.kind in _ALWAYS_NAMED
-        or (risk.kind in ENDING_SUPPORT and risk.cause and risk.cause.has_firm_finding)
-        or (risk.kind == NO_SPARE_HOST and _concerns_guest_cluster(advice, risk))
-        or (risk.cause and _loses_data(risk.cause) and not decisions_on_risk(advice, risk))
+        if isinstance(risk.cause, SinglePoint) or _is_main_finding(advice, risk)
     ]
+
+
+def _is_main_finding(advice: Advice, risk: RemainingRisk) -> bool:
+    return isinstance(risk.cause, Risk) and (
+        risk.kind in _ALWAYS_NAMED
+        or (risk.kind in ENDING_SUPPORT and risk.cause.has_firm_finding)
+        or (risk.kind == NO_SPARE_HOST and _concerns_guest_cluster(advice, risk))
+        or (_loses_data(risk.cause) and not decisions_on_risk(advice, risk))
+    )
 
 
 def _concerns_guest_cluster(advice: Advice, risk: RemainingRisk) -> bool:

@@ -18,6 +18,7 @@ from knowledge.briefing.choices.locality import (
     with_protection_kept,
 )
 from knowledge.briefing.decision_kinds import Choice, Remedy
+from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Cell
@@ -223,5 +224,8 @@ def _fate(cell: Cell) -> tuple[object, ...]:
 def _risks_beyond(advice: Advice, other: Advice) -> tuple[RemainingRisk, ...]:
     kinds = {risk.kind for risk in remaining_risks(other)}
     return tuple(
-        risk for risk in remaining_risks(advice) if risk.is_grave and risk.kind not in kinds
+        risk
+        for risk in remaining_risks(advice)
+        if risk.is_grave and risk.kind not in kinds
+        if not isinstance(risk.cause, LocalBackups)  # the changed recoveries tell the lost data
     )

@@ -21,9 +21,9 @@ from knowledge.briefing.choices.trade_options import (
     split_by_recommendation,
 )
 from knowledge.briefing.decision_kinds import ACCEPT, Trade
+from knowledge.briefing.failures.local_backups import backups_lost_with_site
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
 from knowledge.estate.assessment.corruption.coverage import has_data_without_remote_replica
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.failures.ways import Incident
@@ -31,7 +31,6 @@ from knowledge.estate.assessment.risks import risks_except_migration_steps
 from knowledge.estate.blueprint.backup import HOUR_S, NEW_STORE, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Origin, Workload
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.other_makers.backup_copy import has_backups
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
 from knowledge.search.changes import Point
 from knowledge.search.proposals.answers.offsite_backup import (
@@ -116,8 +115,7 @@ def _trades_on_site_loss(advice: Advice) -> Iterator[Trade]:
     blueprint = briefing.blueprint
     lost = [
         name
-        for site, names in workloads_lost_with_site(briefing).items()
-        if has_backups(blueprint, site) and not blueprint.sites[site].backup.is_copied
+        for names in backups_lost_with_site(advice).lost_workloads_by_site.values()
         if required.isdisjoint(names)  # else the cure of that miss comes first
         for name in names
     ]
@@ -169,14 +167,7 @@ def _was_not_copied_by_1_7(advice: Advice, site: str) -> bool:
 
 def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
     """Yield the trade of the sites that decline an off-site backup, but lose no system for good."""
-    blueprint, losing = blueprint_of(advice), workloads_lost_with_site(briefing_of(advice))
-    sites = [
-        site.name
-        for site in advice.design.sites
-        if site.answers.get(OFFSITE_BACKUP) == "no"
-        if has_backups(blueprint, site.name) and site.name not in losing
-    ]
-    if sites:
+    if sites := backups_lost_with_site(advice).sites_relying_on_replicas:
         yield build_trade(advice, SITE_LOSS, facts=[("site", own) for own in sites], sites=sites)
 
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from facts.versions.earlier_defaults import SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.failures.local_backups import LocalBackups, backups_lost_with_site
 from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
 from knowledge.briefing.load import workloads_with_overcommitted_disks
 from knowledge.estate.assessment.failures.ways import Incident
@@ -24,7 +26,7 @@ class RemainingRisk:
     kind: str
     subject: str
     affected_names: tuple[str, ...]
-    cause: SinglePoint | Risk | None = None
+    cause: LocalBackups | SinglePoint | Risk | None = None
 
     @property
     def is_grave(self) -> bool:
@@ -35,11 +37,16 @@ class RemainingRisk:
 
 
 def remaining_risks(advice: Advice) -> list[RemainingRisk]:
-    """Return the single points of failure, the serious findings, and overcommitted disks."""
-    risks = [
+    """Return missing off-site backups, single points, serious findings and overcommitted disks."""
+    risks, local = [], backups_lost_with_site(advice)
+    if local.sites:
+        risks.append(
+            RemainingRisk(kind=SITE_LOSS, subject="site", affected_names=local.sites, cause=local)
+        )
+    risks += (
         RemainingRisk(kind=point.kind, subject="site", affected_names=point.sites, cause=point)
         for point in single_points_of_failure(advice)
-    ]
+    )
     risks += (
         RemainingRisk(
             kind=risk.kind, subject=risk.subject, affected_names=risk.affected_names, cause=risk

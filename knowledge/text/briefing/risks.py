@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from knowledge.advice import Advice
+from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
 from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.briefing.subjects.concerned import machines_with_finding
@@ -31,6 +32,8 @@ def remaining_risk_title(advice: Advice, risk: RemainingRisk, language: str) -> 
     """Return the name of one risk of a design."""
     if isinstance(risk.cause, SinglePoint):
         return single_point_risk_title(risk.cause, language)
+    if isinstance(risk.cause, LocalBackups):
+        return phrase("limits.local-backups", language)
     if risk.cause is None:
         return phrase("sizing.overcommitted.name", language)
     return risk_title(advice, risk.cause.findings, language)

@@ -1,0 +1,82 @@
+"""Doing without an off-site backup is a risk, which only a decision on that site accepts."""
+
+import pytest
+
+from facts.design_file import parse
+from hyperv_ha_advisor import assess, choose, report
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.change_preview import preview_change
+from knowledge.text.briefing.change_preview import preview_lines_by_section_title
+from tests.support.choosing import about, taken
+from tests.support.rationale import rows
+
+pytestmark = pytest.mark.sweep
+RISK = "No off-site backup"
+DECLINED = "offsite: {backup: no}"
+SYSTEM = "product: file-server, processors: 2, memory: 8, disk_gb: 200"
+
+
+def offices(*, orders="", **answers_by_site):
+    lines = ["schema: 1", "as_of: 2027-01-01", "sites:"]
+    lines += (
+        f"- {{name: {site}, host_release: 2025, {own}}}" for site, own in answers_by_site.items()
+    )
+    lines += ["workloads:", f"- {{name: Orders, site: Leeds, {SYSTEM}, {orders}}}"]
+    if "York" in answers_by_site:
+        lines.append(f"- {{name: Plans, site: York, {SYSTEM}}}")
+    return parse("\n".join(lines)).design
+
+
+def risk_rows(design):
+    return [row for row in rows(report(assess(design), "en"), "Risk") if row["Risk"] == RISK]
+
+
+def accepted_at(design, site):
+    (decision,) = (
+        own
+        for own in numbered_decisions(assess(design).advice)
+        if (own.decision.topic, own.decision.sites) == ("site-loss", (site,))
+    )
+    return choose(design, decision.id, "keep-local")
+
+
+def test_declining_the_copy_adds_an_accepted_risk_and_choosing_back_removes_it():
+    design = offices(Leeds="")
+    declined = taken(design, "site-loss", "keep-local")
+    (row,) = risk_rows(declined)
+    assert "Orders" in row["What can happen"]
+    assert row["What to do"] == f"Accepted (decision {about(declined, 'site-loss').number})."
+    assert "| 遠隔地バックアップなし |" in report(assess(declined), "ja")
+    assert not risk_rows(design)
+    assert not risk_rows(taken(declined, "site-loss", "copy-backup"))
+
+
+def test_the_dialog_shows_the_risk_before_it_is_taken():
+    design = offices(Leeds="")
+    declined = taken(design, "site-loss", "keep-local")
+    preview = preview_change(assess(design).advice, assess(declined).advice)
+    assert RISK in [line.label for line in preview_lines_by_section_title(preview, "en")["Risks"]]
+
+
+@pytest.mark.parametrize("site", ["offsite: {backup: yes}", "machine_backup: none"])
+def test_a_site_with_a_copy_or_without_any_backup_does_not_have_this_risk(site):
+    assert not risk_rows(offices(Leeds=site))
+
+
+def test_a_replica_saves_the_data_but_not_its_earlier_versions():
+    (row,) = risk_rows(offices(Leeds=DECLINED, Far="role: dr"))
+    assert "earlier versions" in row["What can happen"]
+    assert "Orders" not in row["What can happen"]
+
+
+def test_the_open_decision_of_a_site_with_a_copy_does_not_reopen_the_risk():
+    (row,) = risk_rows(accepted_at(offices(Leeds="", York=DECLINED), "York"))
+    assert row["What to do"].startswith("Accepted")
+    assert "Leeds" not in "".join(row.values())
+
+
+def test_accepting_it_at_one_site_does_not_accept_it_where_a_requirement_is_missed():
+    required = "survive: {site: yes}, second_copy: {site: none}"
+    design = offices(Leeds=DECLINED, York=DECLINED, orders=required)
+    (row,) = risk_rows(accepted_at(design, "York"))
+    assert row["What to do"] == "Keep a copy of the backups off site."
