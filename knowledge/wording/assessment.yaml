@@ -124,7 +124,7 @@ unfollowed: {en: "Preferred or planned, but not followed: {items}.", ja: "希望
 unfollowed.item: {en: "“{option}” for {decision} ({names})", ja: "{decision}の「{option}」({names})"}
 unfollowed.item.guest_layer: {en: "“{option}” for {names}", ja: "{names}の「{option}」"}
 unchecked.round-trip: {en: "a round trip of 1 ms or less between the two buildings", ja: "建物間の往復遅延 (1 ミリ秒以下)"}
-unchecked.whole-site: {en: "the loss of both locations at once", ja: "2 つの建物が同時に被災した場合の復旧"}
+unchecked.whole-site: {en: "whether the targets are met after the loss of both locations at once", ja: "2 つの建物が同時に被災した場合に、復旧目標を満たすかどうか"}
 unchecked.locations: {en: "bandwidth between the two locations", ja: "建物間の回線に必要な帯域幅"}
 unchecked.capacity: {en: "whether processors, memory and disk space suffice, until the sizes of the VMs are known", ja: "プロセッサ、メモリ、ディスクの必要量 (サイズの提示後に算定する)"}
 recommended.witness: {en: "This witness is recommended; the existing one is not specified.", ja: このクォーラム監視は推奨構成であり、既設の構成は未確認である。}
