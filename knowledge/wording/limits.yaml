@@ -5,9 +5,9 @@ column.remedy: {en: What to do, ja: 対策}
 critical: {en: "Critical:", ja: 重大}
 accepted: {en: "Accepted ({decisions}).", ja: "受容する ({decisions})。"}
 see-decision: {en: "See {decisions}.", ja: "{decisions}による。"}
-local-backups: {en: No off-site backup, ja: 遠隔地バックアップなし}
-local-backups.effect: {en: "A disaster destroys the site's backups, so earlier versions of the data cannot be restored from them.", ja: "サイトの被災でバックアップを失うため、過去の世代から復元できなくなる。"}
-local-backups.lost: {en: "A disaster destroys the site's backups too, so the data of {whom} cannot be restored.", ja: "サイトの被災でバックアップも失うため、{whom}のデータを復元できない。"}
+local-backups: {en: Backups are lost with the site, ja: 被災時にバックアップも消失}
+local-backups.effect: {en: "Without an off-site backup, earlier versions of the data cannot be restored after a disaster.", ja: "遠隔地バックアップがないため、被災後は過去の世代から復元できない。"}
+local-backups.lost: {en: "Without an off-site backup, a disaster destroys the data of {whom} for good.", ja: "遠隔地バックアップがないため、被災すると{whom}のデータを復元できない。"}
 local-backups.remedy: {en: "Keep a copy of the backups off site.", ja: "バックアップのコピーを遠隔地に保管する。"}
 assumed: {en: "If an assumption {table} does not hold, the design needs a review.", ja: "表 {table} の事項は、指定がないため仮定した。相違がある場合は設計を見直す。"}
 details.title: {en: "Further assumptions", ja: "その他の前提条件"}

@@ -11,7 +11,7 @@ from tests.support.choosing import about, taken
 from tests.support.rationale import rows
 
 pytestmark = pytest.mark.sweep
-RISK = "No off-site backup"
+RISK = "Backups are lost with the site"
 DECLINED = "offsite: {backup: no}"
 SYSTEM = "product: file-server, processors: 2, memory: 8, disk_gb: 200"
 
@@ -28,7 +28,7 @@ def offices(*, orders="", **answers_by_site):
 
 
 def risk_rows(design):
-    return [row for row in rows(report(assess(design), "en"), "Risk") if row["Risk"] == RISK]
+    return [row for row in rows(report(assess(design), "en"), "Risk") if RISK in row["Risk"]]
 
 
 def accepted_at(design, site):
@@ -46,7 +46,7 @@ def test_declining_the_copy_adds_an_accepted_risk_and_choosing_back_removes_it()
     (row,) = risk_rows(declined)
     assert "Orders" in row["What can happen"]
     assert row["What to do"] == f"Accepted (decision {about(declined, 'site-loss').number})."
-    assert "| 遠隔地バックアップなし |" in report(assess(declined), "ja")
+    assert "| 被災時にバックアップも消失 |" in report(assess(declined), "ja")
     assert not risk_rows(design)
     assert not risk_rows(taken(declined, "site-loss", "copy-backup"))
 
@@ -80,3 +80,9 @@ def test_accepting_it_at_one_site_does_not_accept_it_where_a_requirement_is_miss
     design = offices(Leeds=DECLINED, York=DECLINED, orders=required)
     (row,) = risk_rows(accepted_at(design, "York"))
     assert row["What to do"] == "Keep a copy of the backups off site."
+
+
+@pytest.mark.parametrize(("answer", "mark"), [("", " (on our assumptions)"), (DECLINED, "")])
+def test_an_existing_site_that_has_not_answered_is_only_assumed_to_have_no_copy(answer, mark):
+    (row,) = risk_rows(offices(Leeds=f"standing: yes, host_count: 2, {answer}"))
+    assert row["Risk"] == RISK + mark

@@ -22,7 +22,7 @@ from knowledge.estate.assessment.risks import (
 from knowledge.reasoning.decisive import strongest_cited_record
 from knowledge.terms import Severity
 from knowledge.text.briefing.preparations import preparation_text
-from knowledge.text.briefing.risks import certainly_and_possibly_affected_text
+from knowledge.text.briefing.risks import certainly_and_possibly_affected_text, local_backups_title
 from knowledge.text.briefing.single_points import (
     mitigation_text,
     single_point_risk_title,
@@ -90,7 +90,7 @@ def _local_backups_row(context: Context, local: LocalBackups) -> list[str]:
     if lost := local.lost_workloads:
         effect = context.text("limits.local-backups.lost", whom=context.display_names(lost))
     return [
-        context.text("limits.local-backups"),
+        prose(local_backups_title(local, context.language)),
         _sites_cell(context, local.sites),
         effect,
         context.text("limits.local-backups.remedy"),

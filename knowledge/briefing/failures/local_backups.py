@@ -20,6 +20,8 @@ class LocalBackups:
     """The workloads that have no replica either, and so lose all data."""
     sites_relying_on_replicas: tuple[str, ...]
     """The sites that decline an off-site backup, but lose no system for good."""
+    is_assumed: bool
+    """Whether none of these sites has said that it has no off-site backup."""
 
     @property
     def sites(self) -> tuple[str, ...]:
@@ -36,16 +38,17 @@ def backups_lost_with_site(advice: Advice) -> LocalBackups:
     """Return the sites that lose data for lack of an off-site backup, or that decline one."""
     briefing = briefing_of(advice)
     blueprint, losing = briefing.blueprint, workloads_lost_with_site(briefing)
+    declining = [
+        site.name
+        for site in advice.design.sites
+        if site.answers.get(OFFSITE_BACKUP) == "no" and has_backups(blueprint, site.name)
+    ]
     return LocalBackups(
         lost_workloads_by_site={
             site: names
             for site, names in losing.items()
             if has_backups(blueprint, site) and not blueprint.sites[site].backup.is_copied
         },
-        sites_relying_on_replicas=tuple(
-            site.name
-            for site in advice.design.sites
-            if site.answers.get(OFFSITE_BACKUP) == "no"
-            if has_backups(blueprint, site.name) and site.name not in losing
-        ),
+        sites_relying_on_replicas=tuple(site for site in declining if site not in losing),
+        is_assumed=not declining,
     )

@@ -33,10 +33,16 @@ def remaining_risk_title(advice: Advice, risk: RemainingRisk, language: str) -> 
     if isinstance(risk.cause, SinglePoint):
         return single_point_risk_title(risk.cause, language)
     if isinstance(risk.cause, LocalBackups):
-        return phrase("limits.local-backups", language)
+        return local_backups_title(risk.cause, language)
     if risk.cause is None:
         return phrase("sizing.overcommitted.name", language)
     return risk_title(advice, risk.cause.findings, language)
+
+
+def local_backups_title(local: LocalBackups, language: str) -> str:
+    """Return the name of the risk of having no off-site backup."""
+    title = phrase("limits.local-backups", language)
+    return phrase("rationale.risk.unconfirmed", language, what=title) if local.is_assumed else title
 
 
 def remaining_risk_subjects(advice: Advice, risk: RemainingRisk, language: str) -> str:
