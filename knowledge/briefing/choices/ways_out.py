@@ -125,8 +125,11 @@ def _copies_controllers(advice: Advice, decision: Refused | Missed, trial: Advic
 
 
 def _is_about(decision: Refused | Missed, obstacle: Obstacle) -> bool:
-    names = decision.workloads if obstacle.subject == "workload" else decision.sites
-    return isinstance(decision, Refused) and obstacle.name in names
+    return isinstance(decision, Refused) and obstacle.name in _names_in(decision, obstacle.subject)
+
+
+def _names_in(decision: Refused | Missed, subject: str) -> tuple[str, ...]:
+    return decision.workloads if subject == "workload" else decision.sites
 
 
 def is_settled_in(trial: Advice, decision: Refused | Missed) -> bool:
@@ -200,7 +203,7 @@ def _declared_ways(advice: Advice, decision: Refused | Missed) -> Iterator[_Edit
         yield tuple(
             edit
             for noted in firm_warnings(advice)
-            if noted.id == finding and noted.name in (*decision.sites, *decision.workloads)
+            if noted.id == finding and noted.name in _names_in(decision, noted.subject)
             for edit in _declared_way(advice, finding, noted.subject, noted.name)
         )
 

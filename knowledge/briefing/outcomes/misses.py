@@ -118,7 +118,7 @@ def unmet_rows_without_redundant_ones(assessment: Assessment) -> list[Row]:
     ]
     short = {row.workload for row in missed if row.chain and row.status is Status.NOT_MET}
     obstacles = assessment.blueprint.obstacles
-    short -= {obstacle.name for obstacle in obstacles if obstacle.kind != "none"}
+    short -= {own.name for own in obstacles if own.subject == "workload" and own.kind != "none"}
     return [row for row in missed if not row.is_refusal or row.workload not in short]
 
 

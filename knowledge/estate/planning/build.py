@@ -341,14 +341,14 @@ def _unknown_answers_affecting_decisions(advice: Advice) -> Iterator[AnswerKey]:
         decision.id for decision in advice.decisions if _may_decision_change_or_be_refused(decision)
     }
     doubted = {
-        finding.name
+        (finding.subject, finding.name)
         for finding in advice.findings
         if finding.severity == Severity.CRITICAL and finding.status == ReasonStatus.OPEN
     }
     points = [
         point
         for point in advice.open_questions
-        if point.name in doubted or not unsettled.isdisjoint(point.decisions)
+        if (point.entity, point.name) in doubted or not unsettled.isdisjoint(point.decisions)
     ]
     # an answer can also act through a decision about the site
     for point in points or (advice.open_questions if unsettled or doubted else ()):

@@ -104,7 +104,11 @@ def _is_effect_unconditional_or_wish_chosen(advice: Advice, finding: Noted, effe
 
 def _open_questions_of_subject_or_all(advice: Advice, finding: Noted) -> tuple[AnswerKey, ...]:
     """Return the open questions about a finding's subject, or all of them if it has none."""
-    about_subject = [point for point in advice.open_questions if point.name == finding.name]
+    about_subject = [
+        point
+        for point in advice.open_questions
+        if (point.entity, point.name) == (finding.subject, finding.name)
+    ]
     # an answer can also act through a decision about the site
     points = about_subject or advice.open_questions
     return tuple(AnswerKey(point.entity, point.name, point.question) for point in points)

@@ -88,9 +88,11 @@ class Part:
         """Return whether a site belongs to the measured part."""
         return not self.sites or site in self.sites
 
-    def includes_site_or_workload(self, name: str) -> bool:
-        """Return whether the named site or workload belongs to the measured part."""
-        return self.includes_site(name) or name in self._workload_names
+    def includes_site_or_workload(self, subject: str, name: str) -> bool:
+        """Return whether a site or workload is measured; the two may have the same name."""
+        if subject == "workload":
+            return not self.sites or name in self._workload_names
+        return self.includes_site(name)
 
     @cached_property
     def _workload_names(self) -> set[str]:
@@ -114,7 +116,7 @@ class Part:
             row
             for row in assessment_of(self.advice).rows
             if (
-                self.includes_site_or_workload(row.workload)
+                self.includes_site_or_workload("workload", row.workload)
                 if row.workload
                 else row.cluster in names or not self.sites
             )
@@ -306,7 +308,8 @@ def _count_overruled_choices(part: Part) -> int:
         for option in decision.options
     )
     return wishes + sum(
-        finding.id == WITHOUT_EFFECT and part.includes_site_or_workload(finding.name)
+        finding.id == WITHOUT_EFFECT
+        and part.includes_site_or_workload(finding.subject, finding.name)
         for finding in advice.findings
     )
 
@@ -326,7 +329,7 @@ def _count_misses_and_refusals(part: Part) -> int:
         )
     }
     return len(missed) + sum(
-        part.includes_site_or_workload(obstacle.name)
+        part.includes_site_or_workload(obstacle.subject, obstacle.name)
         for obstacle in blueprint_of(part.advice).obstacles
     )
 
@@ -421,7 +424,8 @@ def _count_sites_with_unknown_rows(part: Part) -> int:
 def _count_proposed_deployments(part: Part) -> int:
     """Count the workloads that get another deployment, which adds machines and licences."""
     return sum(
-        "deployment" in answers and part.includes_site_or_workload(entity.partition(":")[2])
+        "deployment" in answers
+        and part.includes_site_or_workload("workload", entity.partition(":")[2])
         for entity, answers in part.advice.design.proposed.items()
     )
 
@@ -446,7 +450,7 @@ def _count_firm_warnings(part: Part) -> int:
     return sum(
         finding.severity != Severity.INFO
         and finding.status == ReasonStatus.FIRM
-        and part.includes_site_or_workload(finding.name)
+        and part.includes_site_or_workload(finding.subject, finding.name)
         for finding in part.advice.findings
     )
 
