@@ -69,6 +69,17 @@ def test_every_run_tests_the_newest_python_and_the_full_run_those_in_between():
         assert re.findall(r"test_on_python 3\.(\d+)", text_of(script)) == [*map(str, minors)]
 
 
+def test_npm_installs_only_locked_packages_and_from_any_registry():
+    scripts = "".join(map(text_of, ("common", "run", "full", "wine")))
+    assert re.findall(r"(?m)^[^#\n]*\bnpm (ci|install)\b", scripts) == ["ci"]
+    packages = json.loads(text_of("mermaid/package-lock.json"))["packages"]
+    manifest = json.loads(text_of("mermaid/package.json"))
+    assert packages.pop("")["dependencies"] == manifest["dependencies"]
+    for name, package in packages.items():
+        assert "integrity" in package, name
+        assert "resolved" not in package, name
+
+
 @pytest.mark.skipif(sys.platform != "linux", reason="the scripts are for Linux")
 @pytest.mark.parametrize(
     ("asked", "status", "results"),

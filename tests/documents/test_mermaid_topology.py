@@ -136,7 +136,7 @@ def test_a_large_chart_keeps_to_the_limits_and_says_what_it_merged(model, note):
 def test_mermaid_parses_every_block():
     node = shutil.which("node")
     if not node or not (PARSER / "node_modules" / "mermaid").is_dir():
-        pytest.skip("needs Node.js and `npm install --prefix .venv-mermaid mermaid jsdom`")
+        pytest.skip("needs Node.js and the Mermaid parser; run `bash .ci/run quick`")
     sites = tuple(Entity(name, {"host_release": "2022", "host_count": 1}) for name in NAMES)
     sample = [*scenarios()[::60], *(item for item in scenarios() if "offsite" in item.file)]
     advices = [example("reference-design-2022"), advise(Design(sites=sites), AS_OF)]
