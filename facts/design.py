@@ -39,6 +39,8 @@ class Entity:
     ``typical_size`` says that a workload's sizes came with its role.
     ``today`` has the present value, or None, of each answer that is planned (``facts.planned``).
     ``specified`` has the user's answers while a search counts decided proposals among ``answers``.
+    ``former_name`` is the name before the first renaming in a signed design. It never changes, so
+    it identifies the entity in every signed version.
     """
 
     name: str
@@ -54,6 +56,7 @@ class Entity:
     today: Mapping[str, Value | None] = field(default_factory=dict)
     imported_name: str = field(default="", compare=False)
     specified: Mapping[str, Value] | None = None
+    former_name: str = ""
 
     @property
     def as_specified(self) -> Entity:
@@ -95,6 +98,13 @@ class Entity:
     def has_role_name(self) -> bool:
         """Whether the workload still has the default name of its role, such as "File server"."""
         return bool(self.name) and self.name == self.role_name
+
+    def renamed_in(self, design: Design, name: str) -> Entity:
+        """Return the entity under this name, so that the design's signatures still cover it."""
+        if name == self.name:
+            return self
+        former_name = (self.former_name or self.name) if design.signed else ""
+        return replace(self, name=name, former_name=former_name)
 
     def named_by_advisor(self, name: str) -> Entity:
         """Return a copy with this name, marked as made up by the advisor."""

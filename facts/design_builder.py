@@ -47,7 +47,7 @@ from facts.sections.own_words import (
     pop_background_and_replies,
 )
 from facts.sections.prices import read_prices
-from facts.sections.signatures import MAX_SIGNATURES, read_signatures
+from facts.sections.signatures import FORMER_NAME_KEY, MAX_SIGNATURES, read_signatures
 from facts.visible_text import excerpt_for_message
 
 MAX_SITES, MAX_WORKLOADS = 60, 1000
@@ -64,13 +64,14 @@ TYPICAL_KEY = "typical_size"
 OTHER_KEYS = {
     "design": ("schema", "prices", "left_out", BACKGROUND_KEY, DECISIONS_KEY, RELEASED_KEY, *LISTS),
     "link": ("between", PLANNED_KEY),
-    "site": ("name", "overrides", adoption.KEY, PLANNED_KEY),
+    "site": ("name", "overrides", adoption.KEY, PLANNED_KEY, FORMER_NAME_KEY),
     "workload": (
         "name",
         "overrides",
         "machines",
         adoption.KEY,
         PLANNED_KEY,
+        FORMER_NAME_KEY,
         generated_names.KEY,
         generated_names.ROLE_KEY,
         twin_names.KEY,
@@ -222,7 +223,9 @@ class Builder:
             self._pop_adopted_answers("site", fields),
             self._pop_planned_answers("site", fields),
         )
-        site = Entity(name, self._read_answers("site", fields, node), (), overrides, adopted)
+        former_name = self._pop_text_field(FORMER_NAME_KEY, fields)
+        answers = self._read_answers("site", fields, node)
+        site = Entity(name, answers, overrides=overrides, adopted=adopted, former_name=former_name)
         site = with_planned_values_added(site, plans)
         if problem := problem_if_vm_memory_exceeds_host(site):
             where = fields.get(FOR_MACHINES, node)
@@ -265,9 +268,9 @@ class Builder:
                 adopted = self._pop_adopted_answers("workload", fields)
                 plans = self._pop_planned_answers("workload", fields)
                 stored = fields.pop(generated_names.KEY, None)
-                named_after, role_name = (
-                    (key in fields and self.reader.text(fields.pop(key))) or ""
-                    for key in (twin_names.KEY, generated_names.ROLE_KEY)
+                named_after, role_name, former_name = (
+                    self._pop_text_field(key, fields)
+                    for key in (twin_names.KEY, generated_names.ROLE_KEY, FORMER_NAME_KEY)
                 )
                 typical = self._pop_yes_or_no_field(TYPICAL_KEY, fields, default=role_name == name)
                 answers = self._read_answers("workload", fields, node)
@@ -277,9 +280,17 @@ class Builder:
                 workload = Entity(name, answers, machines, overrides, adopted, typical_size=typical)
                 workload = with_planned_values_added(workload, plans)
                 yield generated_names.with_generated_name_from_file(
-                    replace(workload, named_after=named_after, role_name=role_name),
+                    replace(
+                        workload,
+                        named_after=named_after,
+                        role_name=role_name,
+                        former_name=former_name,
+                    ),
                     None if stored is None else self.reader.text(stored),
                 )
+
+    def _pop_text_field(self, key: str, fields: dict[str, Node]) -> str:
+        return (key in fields and self.reader.text(fields.pop(key))) or ""
 
     def _pop_yes_or_no_field(self, key: str, fields: dict[str, Node], *, default: bool) -> bool:
         if key not in fields:

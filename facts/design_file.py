@@ -33,7 +33,12 @@ from facts.sections.own_words import (
     OwnWords,
     reply_fields,
 )
-from facts.sections.signatures import MAX_SIGNATURES, Signature, results_as_key_value_lines
+from facts.sections.signatures import (
+    FORMER_NAME_KEY,
+    MAX_SIGNATURES,
+    Signature,
+    results_as_key_value_lines,
+)
 from facts.tiers import ASSUMED_KEY, drop_answers_that_repeat_tier
 
 __all__ = [
@@ -236,6 +241,7 @@ def _background_and_replies_as_fields(words: OwnWords) -> dict[str, object]:
 def _site_or_workload_as_fields(kind: str, entity: Entity) -> dict[str, object]:
     return {
         "name": make_string_node(entity.name),
+        FORMER_NAME_KEY: entity.former_name and make_string_node(entity.former_name),
         generated_names.KEY: generated_names.generated_name_to_store(entity),
         generated_names.ROLE_KEY: make_string_node(entity.name) if entity.has_role_name else "",
         twin_names.KEY: entity.named_after and make_string_node(entity.named_after),

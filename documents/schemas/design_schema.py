@@ -18,7 +18,7 @@ from facts.sections.left_out import OWN_COLUMNS, REASONS
 from facts.sections.machines import DETAIL_COLUMNS, HEADING
 from facts.sections.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
 from facts.sections.prices import CODE_PATTERN
-from facts.sections.signatures import KEYS, REQUIRED_KEYS
+from facts.sections.signatures import FORMER_NAME_KEY, KEYS, REQUIRED_KEYS
 from facts.tiers import ASSUMED_KEY, OBJECTIVES
 
 _DURATION = r"^\s*(0|[aA][nN][yY]|[0-9]{1,6}\s*([sS]|[mM][iI][nN]|[hH]|[dD]))\s*$"
@@ -73,6 +73,10 @@ _MACHINES = {
 }
 _GENERATED_NAME = {
     "description": "The name that an import made up. Pictures show any other name as it is typed.",
+    "type": ["string", "number"],
+}
+_FORMER_NAME = {
+    "description": "The name by which signed versions recognise it after renaming.",
     "type": ["string", "number"],
 }
 _ROLE_NAME = {
@@ -146,7 +150,11 @@ _COMMENT = (
 def design_schema() -> dict[str, Any]:
     """Return the JSON Schema (draft 2020-12) of design files, in the question bank's order."""
     between = {"type": "array", "items": _NAME_REFERENCE, "minItems": 2, "maxItems": 2}
-    common_keys = {"name": _NAME_REFERENCE, "overrides": {"$ref": "#/$defs/overrides"}}
+    common_keys = {
+        "name": _NAME_REFERENCE,
+        FORMER_NAME_KEY: _FORMER_NAME,
+        "overrides": {"$ref": "#/$defs/overrides"},
+    }
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "Design",

@@ -15,6 +15,7 @@ from facts.files.strict_yaml import Node, StrictReader
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, parse_date_to_iso, validated_text
 
 MAX_SIGNATURES = 100
+FORMER_NAME_KEY = "former_name"
 _SEPARATOR = ": "
 _EXAMPLE = f"host_storage/site:Main{_SEPARATOR}fc-san suitable"
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from weakref import WeakKeyDictionary
 
@@ -33,20 +34,42 @@ def _read_signed_design(signature: Signature) -> Design | None:
     return result.design if result else None
 
 
+def signed_entities_by_present_name(
+    signed: Sequence[Entity], present: Sequence[Entity]
+) -> dict[str, Entity]:
+    """Return the signed sites or workloads under their names after the recorded renamings."""
+    unchanged = {(own.name, own.former_name) for own in signed if own.former_name}
+    unchanged &= {(own.name, own.former_name) for own in present}
+    # A name that became free may be used again, so two can share a former name: the older is first.
+    new_names: dict[str, list[str]] = {}
+    for entity in reversed(present):
+        if entity.former_name and (entity.name, entity.former_name) not in unchanged:
+            new_names.setdefault(entity.former_name, []).append(entity.name)
+    kept, renamed = {}, {}
+    for entity in signed:
+        names = new_names.get(entity.former_name or entity.name)
+        if names and (entity.name, entity.former_name) not in unchanged:
+            renamed[names.pop()] = entity
+        else:
+            kept[entity.name] = entity
+    return kept | renamed
+
+
 def site_as_last_signed(design: Design, name: str) -> Entity | None:
     """Return a site as it is in the latest signed version, or None if it is not there.
 
-    A site that was renamed since is recognised by its position and role.
+    A site that was renamed without a record is recognised by its position and role.
     """
     signed = design_stored_in_signature(design.signed[-1]) if design.signed else None
-    sites = signed.sites if signed else ()
-    for site in sites:
-        if site.name == name:
-            return site
-    names = {site.name for site in design.sites}
-    for was, now in zip(sites, design.sites, strict=False):
+    if signed is None:
+        return None
+    sites = signed_entities_by_present_name(signed.sites, design.sites)
+    if name in sites:
+        return sites[name]
+    paired = {sites[site.name].name for site in design.sites if site.name in sites}
+    for was, now in zip(signed.sites, design.sites, strict=False):
         same_role = was.answers.get("role") == now.answers.get("role")
-        if now.name == name and was.name not in names and same_role:
+        if now.name == name and was.name not in paired and same_role:
             return was
     return None
 

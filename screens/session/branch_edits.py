@@ -78,7 +78,7 @@ def with_copies_of_site(design: Design, like: str, count: int) -> Design:
         )
         result = replace(
             result,
-            sites=(*result.sites, replace(model, name=name)),
+            sites=(*result.sites, replace(model, name=name, former_name="")),
             links=(*result.links, *links),
             workloads=(*result.workloads, *_copy_workloads_to_site(result, model, name)),
         )
@@ -114,6 +114,7 @@ def _copy_workloads_to_site(design: Design, model: Entity, site: str) -> list[En
             with_edited_answers(workload, {"site": site}),
             name=names[workload.name],
             machines=machines,
+            former_name="",
             named_after=site,
             role_name=names[workload.name] if workload.has_role_name else "",
         )

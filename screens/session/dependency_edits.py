@@ -80,7 +80,7 @@ def rename_or_remove_workloads(design: Design, changes: Mapping[str, str | None]
     answers = depends_on_answers_after_renaming(design.workloads, names)
     workloads = (
         with_depends_on_answer(
-            replace(workload, name=names[workload.name]) if workload.name in changes else workload,
+            workload.renamed_in(design, names[workload.name]),
             answers.get(workload.name, ""),
         )
         for workload in design.workloads

@@ -254,7 +254,9 @@ def with_site_or_workload_renamed(design: Design, place: Place, name: str) -> De
     old = place.names[0]
     if place.entity == "workload":
         return rename_or_remove_workloads(design, {old: name})
-    sites = tuple(replace(site, name=name) if site.name == old else site for site in design.sites)
+    sites = tuple(
+        site.renamed_in(design, name) if site.name == old else site for site in design.sites
+    )
     design = _replace_site_references(replace(design, sites=sites), old, name)
     return with_site_name_updated_in_copied_names(design, old, name)
 

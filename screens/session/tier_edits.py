@@ -199,7 +199,7 @@ def _split_machines_into_new_workload(
     leaving = tuple(vm for position, vm in enumerate(old.machines) if position in chosen)
     staying = tuple(vm for position, vm in enumerate(old.machines) if position not in chosen)
     taken = {same_name(workload.name) for workload in design.workloads}
-    new = replace(old, machines=leaving).named_by_advisor(
+    new = replace(old, machines=leaving, former_name="").named_by_advisor(
         _reserve_workload_name_from_machines(leaving, taken)
     )
     rest = replace(old, machines=staying)

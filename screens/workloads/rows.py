@@ -294,7 +294,7 @@ class _Reader:
             if column in row.cells and row.cells[column] != written.get(column, "")
         ]
         if not changed:
-            return original if name == original.name else replace(original, name=name)
+            return original.renamed_in(self.design, name)
         present = with_todays_values(original)
         answers = dict(present.answers)
         for column in changed:
@@ -304,7 +304,7 @@ class _Reader:
         confirmed = with_edited_questions_confirmed(
             present, {column: answers.get(column) for column in changed}
         )
-        edited = replace(confirmed, name=name, answers=answers)
+        edited = replace(confirmed.renamed_in(self.design, name), answers=answers)
         return with_still_valid_plans_restored(edited, original)
 
     def _workload_before_edit(self, row: Row) -> Entity:

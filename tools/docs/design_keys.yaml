@@ -56,6 +56,7 @@ values:
   generated_name: {en: a name, ja: 名前}
   assumed: {en: keys of this table, ja: この表のキー}
   typical_size: {en: "`yes`, `no`", ja: "`yes`、`no`"}
+  former_name: {en: a name, ja: 名前}
   role_name: {en: a name, ja: 名前}
   named_after: {en: a name, ja: 名前}
   host_catalogue: {en: a list of models (below), ja: モデルのリスト (後述)}
@@ -87,6 +88,7 @@ meanings:
   named_after: {en: "The site that the name of a copied workload refers to; the name follows when that site is renamed", ja: "複製したワークロードの名前に含まれるサイト (サイト名を変更すると、名前も変わる)"}
   assumed: {en: "Presets that nobody has confirmed; they never give up automatic restart", ja: "未確認の初期値 (この値を理由に自動再起動を省くことはない)"}
   typical_size: {en: "Whether the sizes came with a role, so that those which still have its values are assumptions; if omitted, `yes` only while the name equals `role_name`", ja: "サイズを役割の初期値から設定したかどうか。初期値のままの項目は仮定として扱う (省略時は、名前が `role_name` と同じ場合のみ `yes`)"}
+  former_name: {en: "The name by which signed versions recognise it after renaming", ja: "変更前の名前 (署名版との対応付けに使用)"}
   role_name: {en: "The name that came with a role; unless it was changed, it follows a change of the product", ja: "役割から自動で付けた名前 (変更していなければ、製品を変えると名前も変わる)"}
   generated_name: {en: "The name that an import made up; pictures show any other name as typed", ja: "取り込み時に自動で付けた名前 (これと異なる名前は構成図にそのまま表示)"}
   overrides: {en: Overrides (below), ja: 例外承認 (後述)}

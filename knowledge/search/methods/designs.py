@@ -197,7 +197,8 @@ def design_preferring_method(
     protected = replace(protected, overrides=(*kept, *forced) if trial else kept)
     parts = _split_if_unrelated_servers_get_partners(design, protected, workload, event, method)
     if trial and len(parts) > MAX_SERVERS_TRIED:
-        largest = replace(max(parts, key=_memory_and_disk_gb_per_vm), name=name)
+        largest = max(parts, key=_memory_and_disk_gb_per_vm)
+        largest = replace(largest, name=name, former_name=protected.former_name)
         return MethodDesign(
             _with_workload_replaced(design, name, (largest,)), (name,), len(parts) - 1
         )
@@ -452,13 +453,18 @@ def _split_into_single_servers(design: Design, workload: Entity) -> Iterator[Ent
     of_several = ("instances", SHARES_LOAD)
     answers = {key: value for key, value in workload.answers.items() if key not in of_several}
     taken = {same_name(other.name) for other in design.workloads if other.name != workload.name}
+
+    def server_named(name: str) -> Entity:
+        former_name = workload.former_name if name == workload.name else ""
+        return replace(workload, name=name, answers=answers, former_name=former_name)
+
     for machine in workload.machines:
         name = next(_claim_unused_names(machine.name or workload.name, taken))
-        yield replace(workload, answers=answers, machines=(machine,)).named_by_advisor(name)
+        yield replace(server_named(name), machines=(machine,)).named_by_advisor(name)
     if not workload.machines:
         names = _claim_unused_names(workload.name, taken)
         for _ in range(int(workload.answers["instances"])):
-            yield replace(workload, name=next(names), answers=answers)
+            yield server_named(next(names))
 
 
 def _claim_unused_names(stem: str, taken: set[str]) -> Iterator[str]:

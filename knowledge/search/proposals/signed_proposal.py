@@ -11,7 +11,7 @@ from facts.adoption import effective_adopted_answers_by_entity
 from facts.answers import BLANKS
 from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value
-from facts.versions.signed_versions import binding_signed_design
+from facts.versions.signed_versions import binding_signed_design, signed_entities_by_present_name
 from knowledge.search.proposals.answers.site_loss import propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
 from knowledge.search.proposals.taking import taken
@@ -96,12 +96,13 @@ def _entity_counts(design: Design) -> tuple[int, int]:
 def _signed_and_present(
     signed: Sequence[Entity], present: Sequence[Entity]
 ) -> Iterator[tuple[Entity, Entity]]:
-    """Pair the entities by name, and the renamed ones in turn with those of the same kind.
+    """Pair the entities by their present or former names, and the rest with those of the same kind.
 
-    One that was edited as well as renamed is recognised by its product and most of its answers.
+    Text editors and releases up to 1.7 record no former name. What was edited as well as renamed
+    there is recognised by its product and most of its answers.
     """
-    names = {entity.name for entity in present}
-    pairs = {entity.name: entity for entity in signed if entity.name in names}
+    known = signed_entities_by_present_name(signed, present)
+    pairs = {entity.name: known[entity.name] for entity in present if entity.name in known}
     for questions, is_conclusive in ((_RECOGNISED_BY, True), (_KIND, False)):
         paired = {entity.name for entity in pairs.values()}
         renamed: dict[object, list[Entity]] = {}
