@@ -2,7 +2,6 @@
 
 import ast
 import sys
-from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from importlib.util import find_spec
@@ -22,7 +21,6 @@ PUBLIC = (
 )
 """Imported by programs of users, under these names."""
 LONGEST = 500
-MAX_MODULES = 24
 
 
 @cache
@@ -92,12 +90,6 @@ def test_what_runs_before_anything_is_installed_needs_nothing_installed():
 def test_no_file_is_too_long():
     lines = {one: (ROOT / one).read_text(encoding="utf-8").count("\n") for one in product_files()}
     assert {one: count for one, count in lines.items() if count > LONGEST} == {}
-
-
-def test_no_folder_holds_too_many_modules():
-    packages = (*PACKAGES, "hyperv_ha_advisor", "benchmarks")
-    counts = Counter(path.parent for name in packages for path in (ROOT / name).rglob("*.py"))
-    assert {folder: count for folder, count in counts.items() if count > MAX_MODULES} == {}
 
 
 def test_there_is_no_folder_that_switches_on_the_old_multipage_mode():

@@ -1,8 +1,8 @@
-"""What a cure is, the changes that its search may try, and the advices on the latest of them."""
+"""What a cure is, and the changes that its search may try."""
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import partial
 
@@ -24,13 +24,8 @@ from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.effort import effort_of_changing
 from knowledge.search.proposals.variant_search import OneCluster
-from knowledge.search.trials import (
-    advice_after,
-)
 from knowledge.tables.windows_releases import is_supported_and_not_near_end
 from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
-
-_MAX_KEPT = 4
 
 
 @dataclass(frozen=True)
@@ -132,20 +127,3 @@ def _value_with_host_release_made_supported(advice: Advice, point: Point, value:
         (release for release in later if is_supported_and_not_near_end(release, advice.as_of)),
         later[-1],
     )
-
-
-def cached_advice_after(advice: Advice, changes: Changes) -> Advice:
-    """Return the advice after the changes.
-
-    The latest results are cached, because many rows share a change to their site. Changes to a
-    workload are not cached.
-    """
-    if any(point.entity == "workload" for point in changes):
-        return advice_after(advice, changes.items())
-    recent: dict[Hashable, Advice] = advice.once("trials of cures", dict)
-    key = frozenset(changes.items())
-    trial = recent.pop(key, None)
-    recent[key] = trial = trial or advice_after(advice, changes.items())
-    for old in [*recent][:-_MAX_KEPT]:
-        recent.pop(old, None)
-    return trial

@@ -17,7 +17,6 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.workloads import question_id_for_limit
-from knowledge.reasoning.advisor import advise
 from knowledge.search.candidate_backups import restore_limit_raised_until_met
 from knowledge.search.candidate_changes import (
     Changes,
@@ -35,7 +34,6 @@ from knowledge.search.cluster_sample import advice_on_cluster_sample
 from knowledge.search.cure_trials import Cure as Cure
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
-    cached_advice_after,
     can_try_on_one_workload,
     is_directory_rpo,
     is_sound_for_directory,
@@ -43,12 +41,13 @@ from knowledge.search.cure_trials import (
 from knowledge.search.effort import METHOD, effort_of_changing
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variant_search import two_site_clusters_for_workload
-from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.trials import (
     MISSED,
     advice_after,
     design_reduced_to_workloads,
     is_small_design,
+    trial_as_it_stands,
     worse_than,
 )
 from knowledge.search.weakening import (
@@ -101,7 +100,7 @@ def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
     if cluster.hosts != 1 or not is_small_design(advice):
         return None
     added = site_change(cluster, "host_count", 2)
-    start, goal = cached_advice_after(advice, added), _Goal(advice, row, _ROW_KEY)
+    start, goal = advice_after(advice, added.items()), _Goal(advice, row, _ROW_KEY)
     cure = _cure_with_remaining_changes(start, goal, confirm=False, trials=MAX_TRIALS)
     return cure and replace(cure, changes=tuple((added | dict(cure.changes)).items()))
 
@@ -133,7 +132,7 @@ def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
         return Cure(changes).effort, what
 
     for changes in sorted(candidates, key=rank)[:_MAX_RIVALS]:
-        trial = cached_advice_after(advice, dict(changes))
+        trial = advice_after(advice, changes)
         if not any(goal.unmet_or_worsened_row(trial) for goal in goals):
             cure = goals[0].cure_from_trial(trial, changes)
             if cure.is_plain and goals[0].trial_keeps_method_and_requirements(trial):
@@ -196,7 +195,7 @@ def _cures_by_changing_answers(
         trials = MAX_TRIALS
     elif can_try_on_one_workload(row, changes):
         start, trials = (
-            advise(design_reduced_to_workloads(advice, row.workload), advice.as_of, advice),
+            trial_as_it_stands(design_reduced_to_workloads(advice, row.workload), advice),
             MAX_TRIALS,
         )
     elif row.workload and row.measure is Measure.SUPPORT:
@@ -291,7 +290,7 @@ def _advice_with_new_proposals(advice: Advice, changes: Iterable[Change], before
 
     The changes may make room for a partner, which is then proposed.
     """
-    return recommended(design_with_changes(adopted(advice.design), changes), advice.as_of, before)
+    return trial_with_proposals(design_with_changes(adopted(advice.design), changes), before)
 
 
 def _cure_sort_key(cure: Cure, *, has_no_copy: bool) -> tuple[bool, bool, float]:
@@ -344,7 +343,7 @@ def _search_least_effort_cure(
         if not queue:
             break
         changes = heappop(queue)[2]
-        trial = cached_advice_after(advice, changes)
+        trial = advice_after(advice, changes.items())
         missed_row = goal.unmet_or_worsened_row(trial)
         if missed_row is None and confirm:
             trial = _advice_with_new_proposals(advice, changes.items(), trial)

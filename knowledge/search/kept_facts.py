@@ -23,7 +23,7 @@ from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import Role
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point, answer_at
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import trial_with_proposals
 
 _WISH = "wishes."
 _EXISTING = {
@@ -41,7 +41,7 @@ _EXISTING = {
 def advice_with_owned_changes_as_plans(before: Advice, after: Advice) -> Advice:
     """Return the later advice, with each change to something owned stored as a planned value."""
     design = design_with_owned_changes_as_plans(before, after)
-    return after if design == after.design else recommended(design, after.as_of, after)
+    return after if design == after.design else trial_with_proposals(design, after)
 
 
 def design_with_owned_changes_as_plans(before: Advice, after: Advice) -> Design:

@@ -13,16 +13,13 @@ from knowledge.estate.assessment.model import Row
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, design_with_changes
 from knowledge.search.comparison.protection import Loss, lost_protection
-from knowledge.search.cure_trials import (
-    cached_advice_after,
-)
 from knowledge.search.cures import Cure, cure_for_row
 from knowledge.search.fix_ranking import orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
-from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.shared_causes import extend_cure_to_same_cause
-from knowledge.search.trials import MISSED, is_small_design
+from knowledge.search.trials import MISSED, advice_after, is_small_design
 from knowledge.search.weakening import requirement_key
 
 
@@ -62,7 +59,7 @@ def rows_cured_by(
     if is_small_design(advice) or cure.one_cluster:
         after = assessment_of(_apply_cure(advice, rows, cure, changes, TRIAL_SITE))
     elif cure.changes_no_workload:
-        after = assessment_of(cached_advice_after(advice, dict(changes)))
+        after = assessment_of(advice_after(advice, changes))
     else:
         return set(covered).intersection(among) | _rows_whose_cure_is_included(
             advice, covered, cure, among
@@ -148,7 +145,7 @@ def _protection_lost_in_large_design(advice: Advice, changes: Sequence[Change]) 
 
     While other misses remain, the proposals stay fixed, so the trial of the cure can be reused.
     """
-    trial = cached_advice_after(advice, dict(changes))
+    trial = advice_after(advice, changes)
     after = (
         _advice_after_changes_adopting_if_unmet(advice, changes)
         if assessment_of(trial).status.is_met
@@ -164,15 +161,12 @@ def _advice_after_changes_adopting_if_unmet(advice: Advice, changes: Sequence[Ch
     way, unless that buys a cluster where standalone hosts suffice.
     """
 
-    def take() -> Advice:
-        after = _recommend_after_changes(advice.design, changes, advice)
-        if any(advice.design.proposed.values()) and (
-            not assessment_of(after).status.is_met or _buys_needless_cluster(advice, changes, after)
-        ):
-            return _recommend_after_changes(adopted(advice.design), changes, advice)
-        return after
-
-    return advice.once(f"cured by {changes}", take)
+    after = _recommend_after_changes(advice.design, changes, advice)
+    if any(advice.design.proposed.values()) and (
+        not assessment_of(after).status.is_met or _buys_needless_cluster(advice, changes, after)
+    ):
+        return _recommend_after_changes(adopted(advice.design), changes, advice)
+    return after
 
 
 def _buys_needless_cluster(advice: Advice, changes: Sequence[Change], after: Advice) -> bool:
@@ -181,10 +175,10 @@ def _buys_needless_cluster(advice: Advice, changes: Sequence[Change], after: Adv
 
     if count_clusters(after) <= count_clusters(advice):
         return False
-    tried = cached_advice_after(advice, dict(changes))
+    tried = advice_after(advice, changes)
     is_met = assessment_of(tried).status.is_met
     return is_met and count_clusters(tried) < count_clusters(after) and orders_less(tried, after)
 
 
 def _recommend_after_changes(design: Design, changes: Sequence[Change], before: Advice) -> Advice:
-    return recommended(design_with_changes(design, changes), before.as_of, before)
+    return trial_with_proposals(design_with_changes(design, changes), before)

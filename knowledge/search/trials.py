@@ -27,6 +27,7 @@ from knowledge.reasoning.unstated_disks import states_guest_iscsi_disks
 from knowledge.rules import Stage, range_conditions
 from knowledge.search.answer_values import first_equivalent_value_if_duration
 from knowledge.search.changes import Change, Point, design_with_changes
+from knowledge.search.trial_judge import judge_of
 from knowledge.verdicts import Judgement
 
 MAX_WHOLE_WORKLOADS, MAX_WHOLE_MACHINES = 20, 300
@@ -45,7 +46,12 @@ _MAX_RECENT = 8
 
 def advice_after(advice: Advice, changes: Iterable[tuple[Point, Value | None]]) -> Advice:
     """Return the advice on the changed design; only what the changes affect is computed again."""
-    return advise(design_with_changes(advice.design, changes), advice.as_of, advice)
+    return trial_as_it_stands(design_with_changes(advice.design, changes), advice)
+
+
+def trial_as_it_stands(design: Design, before: Advice) -> Advice:
+    """Return the advice on a trial design, with the proposals that it has."""
+    return judge_of(before).judge(design, before, advise)
 
 
 def worse_than(rows: Iterable[Row], key: Callable[[Row], Hashable]) -> Callable[[Row], bool]:
@@ -175,7 +181,8 @@ class Trials:
         key = frozenset(points)
         if key not in self._resting:
             self._report_progress()
-            advice = advice_after(self.advice, [(point, UNKNOWN) for point in points])
+            opened = design_with_changes(self.advice.design, [(at, UNKNOWN) for at in points])
+            advice = advise(opened, self.advice.as_of, self.advice)
             # the explanations would only take memory
             bare = replace(advice, reasons={}, findings=(), tasks=(), cache=IncrementalCache())
             self._resting = {key: (bare, DecisionDependencies(bare))}

@@ -45,7 +45,7 @@ from knowledge.search.proposals.decided.holding import (
     as_held_answers,
     proposals_of,
 )
-from knowledge.search.proposals.variants import recommended, stated_design
+from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 from knowledge.search.trials import is_small_design
 from knowledge.tables.choices import trades_by_topic
 
@@ -94,7 +94,7 @@ def _decision_on_switch_of_idle_host(advice: Advice, decision_id: str) -> Number
     if topic_of_id(decision_id) != SHARED_SWITCH:
         return None
     words = advice.design.own_words.with_reply(decision_id, Reply(answer=ACCEPTED))
-    with_host = recommended(replace(stated_design(advice), own_words=words), advice.as_of, advice)
+    with_host = trial_with_proposals(replace(stated_design(advice), own_words=words), advice)
     found = (own for own in numbered_decisions(with_host) if own.id == decision_id)
     return next((replace(own, number=0, reply=Reply()) for own in found), None)
 
@@ -229,7 +229,7 @@ def effect_of_choice(
     def work_out() -> ChoiceEffect:
         after = advice_after_choice(advice, choice)
         if choice.states_facts:  # the record on a condition is judged too
-            after = recommended(design_with_choice(advice, numbered, choice), advice.as_of, after)
+            after = trial_with_proposals(design_with_choice(advice, numbered, choice), after)
         return effect_between(advice, after)
 
     return cached_across_keeping(advice, f"effect of {numbered.id} {choice.id}", work_out)

@@ -30,7 +30,7 @@ from knowledge.search.proposals.decided.holding import (
 )
 from knowledge.search.proposals.open_points import STORAGE
 from knowledge.search.proposals.ranking import count_shortfalls
-from knowledge.search.proposals.variants import recommended, stated_design
+from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 
 _PLATFORM = "wishes.platform"
 PENDING = "pending"
@@ -67,7 +67,7 @@ def advice_on_changed_design(before: Advice, changed: Design) -> Advice:
     If what else is decided then causes a miss, their sites are proposed anew too, and then all.
     """
     if not (decided := decided_answers(changed)):
-        return recommended(changed, before.as_of, before)
+        return trial_with_proposals(changed, before)
     owners = _changed_owners(stated_design(before), changed)
     sites = _sites_of(changed, owners)
     at_sites = {("workload", (own.name,)) for site in sites for own in changed.workloads_at(site)}
@@ -86,13 +86,12 @@ def advice_on_changed_design(before: Advice, changed: Design) -> Advice:
 
 def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -> Advice:
     if not owners:
-        return recommended(changed, before.as_of, before)
+        return trial_with_proposals(changed, before)
     decided = decided_answers(changed)
     free = with_signature_released(without_adopted_or_proposed_answers(changed))
     free = replace(free, own_words=free.own_words.holding_only(lambda _: False))
-    trial = recommended(
+    trial = trial_with_proposals(
         with_proposals_held(free, {own: decided[own] for own in decided if own not in owners}),
-        before.as_of,
         before,
     )
     departures: Decided = {}
@@ -102,7 +101,7 @@ def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -
             departures[owner] = {
                 key: proposed.get(key) for key in decided[owner]
             } | architecture_in(proposed)
-    return recommended(with_proposals_held(changed, departures), before.as_of, trial)
+    return trial_with_proposals(with_proposals_held(changed, departures), trial)
 
 
 def _changed_owners(before: Design, after: Design) -> list[Owner]:
@@ -140,7 +139,7 @@ def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
         platforms["site", (site,)] = {
             key: was.get(key) for key in (*was, *now) if key.startswith((STORAGE, "places."))
         }
-    local = recommended(with_proposals_held(changed, platforms), after.as_of, after)
+    local = trial_with_proposals(with_proposals_held(changed, platforms), after)
     return min(local, after, key=count_shortfalls)
 
 
@@ -164,7 +163,7 @@ def with_existing_clusters_kept(before: Advice, after: Advice) -> Advice:
     }
     if not clusters:
         return after
-    kept = recommended(with_proposals_held(changed, clusters), after.as_of, after)
+    kept = trial_with_proposals(with_proposals_held(changed, clusters), after)
     return min(kept, after, key=lambda own: count_shortfalls(own).missed)
 
 
@@ -177,7 +176,7 @@ def with_protection_kept(before: Advice, after: Advice) -> Advice:
             methods[owner] = {key: was.get(key) for key in (*was, *now)}
     if not methods:
         return after
-    return recommended(with_proposals_held(stated_design(after), methods), after.as_of, after)
+    return trial_with_proposals(with_proposals_held(stated_design(after), methods), after)
 
 
 def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
@@ -206,6 +205,6 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
                 restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
                     own, own.replaced
                 )
-        return recommended(with_proposals_held(design, restored), advice.as_of, advice)
+        return trial_with_proposals(with_proposals_held(design, restored), advice)
 
     return cached_across_keeping(advice, f"before {reply_id}", withdraw)

@@ -16,7 +16,7 @@ from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.designs import chosen_method, is_guest_level_method
 from knowledge.search.proposals.taking import proposed_architecture
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import trial_with_proposals
 
 INCIDENTS = {
     Event.HOST: (Incident.HOST, Incident.GUEST, Incident.SERVICE, Incident.MAINTENANCE),
@@ -159,7 +159,7 @@ def advice_without_unintended_protection_loss(
         held = hold(design)
         if held == design:
             continue
-        design, trial = held, recommended(held, after.as_of, before)
+        design, trial = held, trial_with_proposals(held, before)
         if {(loss.was.name, loss.event) for loss in lost_protection(before, trial)} <= allowed:
             return trial
     return None

@@ -20,7 +20,7 @@ from knowledge.search.methods.designs import (
 )
 from knowledge.search.methods.rows import Method, choices_of_method
 from knowledge.search.methods.table import MethodTable
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import trial_with_proposals
 from knowledge.tables.deployment_fit import contradicts_deployment
 
 _NOT_ENTERED = "–"
@@ -70,7 +70,7 @@ def design_overridden_to_option(
             design = without_deployment(design, blueprint_of(advice).workloads[name])
             # the objections that the deployment raised go with it
             tried = with_override_awaiting_approval(design, advice, decision, option)
-            advice = recommended(tried, advice.as_of, advice)
+            advice = trial_with_proposals(tried, advice)
     return with_override_awaiting_approval(design, advice, decision, option)
 
 
@@ -89,7 +89,7 @@ def design_with_method_as_exception(table: MethodTable, method: Method, design: 
             table, method, design, decision, option
         ):
             tried = with_override_awaiting_approval(candidate, advice, decision, taken)
-            after = recommended(replace(tried, proposed={}), advice.as_of, advice)
+            after = trial_with_proposals(replace(tried, proposed={}), advice)
             if _methods_deployment_and_vm_roles(
                 blueprint_of(after).workloads[table.name]
             ) == _methods_deployment_and_vm_roles(method.workload):

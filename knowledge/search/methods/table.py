@@ -60,7 +60,8 @@ from knowledge.search.proposals.answers.deployments import (
     BALANCERS,
 )
 from knowledge.search.proposals.search import REFUSED
-from knowledge.search.proposals.variants import adopted, recommended
+from knowledge.search.proposals.variants import adopted, trial_with_proposals
+from knowledge.search.trial_judge import judge_of
 from knowledge.search.trials import MISSED, design_reduced_to_workloads, is_small_design
 from knowledge.tables.method_support import SupportLevel
 from knowledge.terms import BARRING, Verdict
@@ -201,7 +202,7 @@ class MethodTable:
             change = self._design_for_method(
                 advice, method.event, method.id, fate, changes, trial=False
             )
-            after = recommended(change.design, advice.as_of, advice)
+            after = trial_with_proposals(change.design, advice)
             fresh = assessment_of(after)
             figures = [
                 row.achieved for row in worst_outage_and_loss(fresh, change.names, method.event)
@@ -211,7 +212,7 @@ class MethodTable:
                 return after
         # Proposing anew leads to another platform than the one that the method was tried on.
         tried = self._advice_on_trial_design(advice, change, method.id, changes)
-        return recommended(adopted(tried.design), advice.as_of, advice)
+        return trial_with_proposals(adopted(tried.design), advice)
 
     @cached_property
     def trial_base_advice(self) -> Advice:
@@ -219,7 +220,9 @@ class MethodTable:
         if not self.on_excerpt:
             return self.advice
         design = replace(design_reduced_to_workloads(self.advice, self.name), proposed={})
-        return advice_keeping_other_proposals(design, self.advice, ())
+        return judge_of(self.advice).counted(
+            advice_keeping_other_proposals(design, self.advice, ())
+        )
 
     def _recommended_method_id(self, event: Event) -> str:
         """Return the method that would be chosen without any preference; empty for none."""
@@ -229,9 +232,7 @@ class MethodTable:
                 plain = without_method_preferences(
                     self.trial_base_advice.design, self.workload, event
                 )
-                advice = recommended(
-                    replace(plain, proposed={}), advice.as_of, self.trial_base_advice
-                )
+                advice = trial_with_proposals(replace(plain, proposed={}), self.trial_base_advice)
             method = chosen_method(blueprint_of(advice).workloads[self.name], event)
             single = event is Event.HOST and is_single_controller(advice, self.name)
             method = "application" if single else method
@@ -408,8 +409,10 @@ class MethodTable:
         if (method == HOST_CLUSTER and not clustered) or (
             changes_site and had_site_proposals_or_platform_is_open(base.design, change.design)
         ):
-            return recommended(change.design, base.as_of, base)  # it may take another platform
-        return advice_keeping_other_proposals(change.design, base, change.names)
+            return trial_with_proposals(change.design, base)  # it may take another platform
+        return judge_of(base).counted(
+            advice_keeping_other_proposals(change.design, base, change.names)
+        )
 
     def _row_from_trial(
         self, trial: Advice, change: MethodDesign, event: Event, method: str, *, chosen: bool

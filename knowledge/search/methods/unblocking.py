@@ -37,7 +37,7 @@ from knowledge.search.methods.rows import Method, Need
 from knowledge.search.methods.table import OFFERED, MethodTable
 from knowledge.search.proposals.open_points import TWO_PLACES
 from knowledge.search.proposals.variant_search import OneCluster, two_site_clusters_for_workload
-from knowledge.search.proposals.variants import recommended
+from knowledge.search.proposals.variants import trial_with_proposals
 from knowledge.tables.method_support import BY_EDITION, DISKS, UNREPLICATED
 from knowledge.tables.worthwhile_answers import (
     LATER,
@@ -156,7 +156,7 @@ def advice_after_way_out(table: MethodTable, way: WayOut) -> Advice:
     """
     if way.changes[0][0] == HOUSE_RULE and way.row.need is not Need.CURES:
         advice = table.advice
-        return recommended(design_with_changes(advice.design, way.changes), advice.as_of, advice)
+        return trial_with_proposals(design_with_changes(advice.design, way.changes), advice)
     return table.advice_with_method(way.row, way.changes)
 
 

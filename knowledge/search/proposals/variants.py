@@ -46,6 +46,7 @@ from knowledge.search.proposals.variant_search import (
     search_and_rank_variants,
     variants_to_show,
 )
+from knowledge.search.trial_judge import judge_of
 
 __all__ = [
     "MAX_SHOWN",
@@ -60,6 +61,7 @@ __all__ = [
     "recommended",
     "stated_design",
     "taken",
+    "trial_with_proposals",
     "variant_of",
     "variants",
     "variants_of",
@@ -324,6 +326,12 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     best, *others = ranking.variants
     may_join = pairs_open_to_joining(design) and any(count_shortfalls(best.advice))
     is_as_decided = keeps_decided(best.design, decided_answers(design))
+    adoption = effective_adopted_answers_by_entity(design)
+    is_adopted = bool(adoption) and proposed_architecture(best.design) == adoption
+    if is_adopted and is_as_decided and not may_join:  # no other variant could be chosen
+        advice = pool.advise(replace(design, proposed=best.design.proposed))
+        _cache_tried_advices(advice, pool)
+        return advice
     if may_join or not is_as_decided or replace(best.design, proposed={}) != design:
         return _proposal_from_ranking(design, ranking, pool).advice
     cached_across_keeping(
@@ -331,6 +339,11 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     )
     _cache_tried_advices(best.advice, pool)
     return best.advice
+
+
+def trial_with_proposals(design: Design, before: Advice) -> Advice:
+    """Return the advice on a trial design, with all that is open in it proposed anew."""
+    return judge_of(before).judge(replace(design, proposed={}), before, recommended)
 
 
 def variant_of(advice: Advice) -> Variant:

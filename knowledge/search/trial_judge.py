@@ -1,0 +1,68 @@
+"""The one place that judges the trial designs of an advice, remembers them and counts them."""
+
+from __future__ import annotations
+
+import weakref
+from collections import deque
+from collections.abc import Callable
+from typing import NamedTuple
+
+from facts.design import Design
+from knowledge.advice import Advice
+
+Advisor = Callable[[Design, str, Advice], Advice]
+"""``advise`` or ``recommended``."""
+_MAX_TRIALS_KEPT, _MIN_TRIALS_KEPT, _MAX_WORKLOADS_AND_VMS_KEPT = 96, 4, 2000
+_OWN, _SHARED = "own trial judge", "shared trial judge"
+
+
+class _Trial(NamedTuple):
+    advisor: Advisor
+    design: Design
+    advice: Advice
+
+
+class TrialJudge:
+    """Judges the trials of one design, and the trials that start from those.
+
+    It forgets the oldest trials, and keeps the fewer the larger the design is. ``count`` is for
+    tests and benchmarks. No result may depend on it, since it depends on what is remembered.
+    """
+
+    def __init__(self, design: Design) -> None:
+        size = 1 + sum(1 + len(workload.machines) for workload in design.workloads)
+        room = min(_MAX_TRIALS_KEPT, max(_MIN_TRIALS_KEPT, _MAX_WORKLOADS_AND_VMS_KEPT // size))
+        self.count = 0
+        self._trials: deque[_Trial] = deque(maxlen=room)
+
+    def judge(self, design: Design, before: Advice, advisor: Advisor) -> Advice:
+        """Return the advice on a trial design, which is a variation of that of ``before``."""
+        for trial in reversed(tuple(self._trials)):  # a copy, since a download may run beside this
+            if trial.advisor is advisor and trial.design == design:
+                return trial.advice
+        advice = self.counted(advisor(design, before.as_of, before))
+        if advice.worked_out(_OWN) is not self:
+            self._trials.append(_Trial(advisor, design, advice))
+        return advice
+
+    def counted(self, trial: Advice) -> Advice:
+        """Count a trial and return it. This judge also takes the trials that start from it."""
+        self.count += 1
+        trial.once(_SHARED, _SharedJudge).reference = weakref.ref(self)
+        return trial
+
+
+class _SharedJudge:
+    """A weak link, so that a trial that the user takes does not keep all other trials alive."""
+
+    reference: weakref.ref[TrialJudge] | None = None
+
+    def __reduce__(self) -> tuple[type[_SharedJudge], tuple[()]]:
+        return _SharedJudge, ()
+
+
+def judge_of(advice: Advice) -> TrialJudge:
+    """Return the judge of a design, or of the design from which this trial started."""
+    reference = advice.once(_SHARED, _SharedJudge).reference
+    judge: TrialJudge | None = advice.worked_out(_OWN) or (reference() if reference else None)
+    return judge or advice.once(_OWN, lambda: TrialJudge(advice.design))
