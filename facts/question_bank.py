@@ -57,7 +57,12 @@ _FILES = {
 }
 """The question files of each entity, in the order of asking."""
 
-_FIELD_OF_KEY = {"unknown": "may_be_unknown", "propose": "may_be_proposed", "open": "is_open"}
+_FIELD_OF_KEY = {
+    "unknown": "may_be_unknown",
+    "propose": "may_be_proposed",
+    "open": "is_open",
+    "fixed": "is_fixed",
+}
 """The keys of a question file that differ from the names of their fields."""
 CHANGES = ("settings", "house-rule", "purchase", "release", "requirement")
 """The effort of changing an answer; ``requirement`` means giving up a requirement."""
@@ -136,6 +141,8 @@ class Question:
     """The question on owning a part; a figure of an owned part is used even if it is not asked."""
     former_names: tuple[str, ...] = ()
     """Labels and titles of earlier releases, which stored tables and workbooks still contain."""
+    is_fixed: bool = False
+    """Whether no fix may change or presume the answer, such as the distance between two sites."""
 
     @property
     def is_requirement(self) -> bool:

@@ -27,6 +27,7 @@
     ja: "信頼関係のあるドメインでは、互いのアカウントを使用できます。ワークグループのコンピューターは、ドメインに参加していません。Hyper-V レプリカで使用できる認証方式は、ドメイン構成によって決まります。"
 - id: round_trip
   states: line
+  fixed: true
   kind: word
   change: purchase
   words:

@@ -318,6 +318,7 @@
     ja: "アービターは、2 台のストレージ装置が互いに通信できなくなったときに、どちらが処理を継続するかを決めます。NetApp と Pure Storage ではメディエーター、HPE では Quorum Witness と呼びます。クラスターのクォーラム監視とは別のもので、両方が必要です。建物 1 を優先側とみなします。未指定の場合、建物が停止したときの停止時間は判定できません。"
 - id: places.round_trip
   states: line
+  fixed: true
   kind: word
   change: purchase
   words:

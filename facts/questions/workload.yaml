@@ -174,6 +174,7 @@
     ja: "有効にすると、レプリケーション間隔を待たずに、変更がほかのサイトのドメイン コントローラーに届きます。RPO が 15 分未満の場合に必要です。"
 - id: stateful
   states: workload
+  fixed: true
   kind: word
   words: {"yes": {en: "Stateful", ja: ステートフル}, "no": {en: "Stateless", ja: ステートレス}}
   default: "yes"
@@ -186,6 +187,7 @@
     ja: "データやセッションを自身で保持するサーバーをステートフル、保持しないサーバーをステートレスと呼びます。ステートレスなサーバーは負荷分散で冗長化できますが、ステートフルなサーバーにはフェールオーバー クラスターまたはレプリケーションが必要です。"
 - id: cluster_aware
   states: workload
+  fixed: true
   kind: word
   words:
     "yes": {en: "Yes", ja: はい}

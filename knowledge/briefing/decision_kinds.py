@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Hashable, Iterable
+from dataclasses import dataclass, field
 
 from facts.question_bank import Value
 from facts.sections.own_words import id_from_topic_and_facts
+from knowledge.advice import Advice
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.assessment.risks import Risk
 from knowledge.estate.blueprint.model import AnswerKey
+from knowledge.reasoning.explain.obstacles import Obstacle
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure
+from knowledge.search.differences import Difference
 from knowledge.tables.choices import Recommendation
 
 Edit = tuple[Point, Value | None]
 """A changed answer; None removes it."""
 ACCEPT = "accept"
 """The choice of living with a miss, an open question or a risk."""
+CURED_TOPICS = ("refused", "missed")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -51,22 +55,29 @@ class Decision:
 
 @dataclass(frozen=True)
 class Remedy:
-    """The missed rows of similar workloads and their smallest cure, if a cure was found.
+    """The missed rows of similar workloads. As a part of a fix, they have their ``cure``.
 
-    ``cured_along`` means that the cure of an earlier remedy also cures these rows.
+    Rows that are ``cured_along`` follow from the other rows of their decision, or go with its fix.
     """
 
     rows: tuple[Row, ...]
     cure: Cure | None
     cured_along: bool = False
-    is_postponed: bool = False
-    is_usual: bool = False
-    """Whether it takes the usual cure of its rows, even where we advise another."""
 
     @property
     def plain_changes(self) -> tuple[Change, ...]:
         """The answers that a plain cure changes; empty for any other."""
         return self.cure.changes if self.cure and self.cure.is_plain else ()
+
+
+@dataclass(frozen=True, eq=False)
+class TriedFix:
+    """The design on which a fix was tried, the result, and the problems that it ``settled``."""
+
+    before: Advice
+    after: Advice
+    difference: Difference
+    settled: frozenset[Hashable]
 
 
 @dataclass(frozen=True)
@@ -96,12 +107,30 @@ class Choice:
     """The id of the record whose choice is taken back first."""
     raised: Decision | None = None
     """The decision as the design raises it after that."""
+    presumes: tuple[Change, ...] = ()
+    """The unspecified facts that a fix needs. It begins with "If" and is never recommended."""
+    tried: TriedFix | None = field(default=None, repr=False)
+    earlier_steps: tuple[Refused | Missed, ...] = field(default=(), compare=False, repr=False)
+    """The steps of the plan before a fix. Taken alone, it brings along those that it needs."""
+
+    @property
+    def trial(self) -> TriedFix:
+        """The trial of a fix. Only the second fix of a large design is offered without one."""
+        assert self.tried
+        return self.tried
+
+    @property
+    def cures(self) -> list[Cure]:
+        """The cures of its remedies."""
+        return [remedy.cure for remedy in self.remedies if remedy.cure]
 
     @property
     def changed_answers(self) -> dict[Point, Value | None]:
         """The answers that the choice sets, without those that another method brings."""
-        cures = (remedy.cure for remedy in self.remedies if remedy.cure)
-        return dict([*(change for cure in cures for change in cure.changes), *self.changes])
+        changes: list[Edit] = []
+        for cure in self.cures:
+            changes += (*(cure.method.needs if cure.method else ()), *cure.changes)
+        return dict([*changes, *self.changes])
 
     @property
     def is_concession(self) -> bool:
@@ -113,24 +142,68 @@ class Choice:
         )
 
 
-@dataclass(frozen=True)
-class Refused(Decision):
-    """Sites or workloads that cannot be built as stated, all for the same obstacles."""
+@dataclass(frozen=True, kw_only=True)
+class Fault(Decision):
+    """One cause of refusals or misses.
+
+    Its ``fixes`` were found for the design that it was ``raised_in``, after the earlier steps of
+    the plan. They are None until they are searched.
+    """
+
+    remedies: tuple[Remedy, ...]
+    settles: tuple[Refused | Missed, ...] = ()
+    """The other faults that its recommended fix removes, and that its id does not cover."""
+    fixes: tuple[Choice, ...] | None = field(default=None, compare=False, repr=False)
+    raised_in: Advice | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def rows(self) -> list[Row]:
+        """All rows that the decision stands for."""
+        return [row for remedy in self.remedies for row in remedy.rows]
+
+    @property
+    def rows_to_cure(self) -> list[Row]:
+        """The rows that show the cause itself."""
+        return [row for remedy in self.remedies if not remedy.cured_along for row in remedy.rows]
+
+    @property
+    def has_recommended_fix(self) -> bool:
+        """Whether a fix was found that presumes no fact."""
+        return bool(self.fixes) and not self.best_fix.presumes
+
+    @property
+    def best_fix(self) -> Choice:
+        """The first of the fixes that were found."""
+        assert self.fixes
+        return self.fixes[0]
+
+    def is_about(self, obstacle: Obstacle) -> bool:
+        """Tell whether this is the refusal of the site or workload that has an obstacle."""
+        names = self.workloads if obstacle.subject == "workload" else self.sites
+        return isinstance(self, Refused) and obstacle.name in names
+
+
+@dataclass(frozen=True, kw_only=True)
+class Refused(Fault):
+    """Sites or workloads that cannot be built as stated, all for the same obstacles.
+
+    Its rows are the recoveries that they miss because no option is acceptable.
+    """
 
     names: tuple[str, ...]
-    remedies: tuple[Remedy, ...]
-    """The recoveries that they miss because no option is acceptable."""
     obstacles: tuple[tuple[str, str], ...]
     """Each topic with its refused option."""
-    settles: tuple[Refused | Missed, ...] = ()
-    """The refusals and misses that its recommended way out removes as well."""
+
+    @property
+    def is_for_missed_target(self) -> bool:
+        """Whether nothing that was asked for is refused, but no method meets a requirement."""
+        return not self.sites and not any(option for _, option in self.obstacles)
 
 
-@dataclass(frozen=True)
-class Missed(Decision):
-    """Requirements that share a cure, or systems that miss the same requirements."""
+@dataclass(frozen=True, kw_only=True)
+class Missed(Fault):
+    """Requirements that are missed for one cause."""
 
-    remedies: tuple[Remedy, ...]
     named: tuple[Remedy, ...]
     """The remedies to mention; a shortage in normal operation is not repeated for failures."""
     fault: Risk | None = None
@@ -169,6 +242,8 @@ class Trade(Decision):
     """A trade of cost against risk. With one choice, it is any decision whose cause has gone."""
 
     choices: tuple[Choice, ...]
+    after_plan: tuple[Advice, Trade] | None = field(default=None, compare=False, repr=False)
+    """The design after the plan, for which the trade is advised, and the same trade there."""
 
     @property
     def current(self) -> str:

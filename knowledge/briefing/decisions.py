@@ -9,15 +9,12 @@ from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.denied_parts import answers_without_parts
-from knowledge.briefing.choices.named_choices import choices_of
-from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.choices.refused_subjects import site_by_workload_refused_for_no_cluster
 from knowledge.briefing.choices.trades import SQL_EDITION, trades_of
-from knowledge.briefing.choices.ways_out import is_settled_in
 from knowledge.briefing.decision_kinds import Decision
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.miss_decisions import listed_refusals_and_misses
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
+from knowledge.briefing.plan.planning import plan_with_accepted_misses
 from knowledge.briefing.subjects.premises import are_licensed_by_host
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.answered_conditions import (
@@ -36,7 +33,7 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.trials import is_small_design
+from knowledge.search.trials import MAX_WHOLE_WORKLOADS, is_small_design
 
 _DECISIONS = "decisions to take"
 _MAX_QUICK_CURES = 2
@@ -44,7 +41,9 @@ _MAX_QUICK_CURES = 2
 
 def customer_decisions_for(advice: Advice) -> tuple[Decision, ...]:
     """Return the decisions that the design raises, one for each cause, whatever was answered."""
-    return cached_across_keeping(advice, _DECISIONS, lambda: _collect_customer_decisions(advice))
+    return cached_across_keeping(
+        advice, _DECISIONS, lambda: tuple(_collect_customer_decisions(advice))
+    )
 
 
 def known_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
@@ -52,7 +51,9 @@ def known_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
     return advice.worked_out(_DECISIONS) or ()
 
 
-def decisions_on_refused(advice: Advice, kind: str, names: Iterable[str]) -> list[kinds.Refused]:
+def decisions_on_refused(
+    advice: Advice, kind: str, names: Iterable[str]
+) -> list[kinds.Refused | kinds.Missed]:
     """Return the decisions that settle what is refused to some sites or workloads."""
     sites, workloads = (set(names), set()) if kind == "site" else (set(), set(names))
     followed = site_by_workload_refused_for_no_cluster(advice)
@@ -60,13 +61,20 @@ def decisions_on_refused(advice: Advice, kind: str, names: Iterable[str]) -> lis
     return [
         decision
         for decision in customer_decisions_for(advice)
-        if isinstance(decision, kinds.Refused)
+        if isinstance(decision, kinds.Refused | kinds.Missed)
         if any(
             sites.intersection(own.sites) or workloads.intersection(own.workloads)
             for own in (decision, *decision.settles)
             if isinstance(own, kinds.Refused)
         )
     ]
+
+
+def is_refusal_postponed(advice: Advice, kind: str, name: str) -> bool:
+    """Tell whether a design is too large to search the ways out for a site or workload unasked."""
+    if len(advice.design.workloads) <= MAX_WHOLE_WORKLOADS:
+        return False
+    return any(own.is_postponed for own in decisions_on_refused(advice, kind, [name]))
 
 
 def are_decisions_quick_to_find(advice: Advice) -> bool:
@@ -82,42 +90,38 @@ def decisions_besides_misses(advice: Advice) -> tuple[Decision, ...]:
     return *_decisions_on_missing_answers(advice, conditions), *conditions, *trades_of(advice)
 
 
-def _collect_customer_decisions(advice: Advice) -> tuple[Decision, ...]:
-    misses = list(_one_for_each_cause(advice, listed_refusals_and_misses(advice)))
-    others = (
-        decision
-        for decision in decisions_besides_misses(advice)
-        if decision.id in advice.design.own_words.replies
-        or not isinstance(decision, kinds.Trade)
-        or not (_is_part_of_miss(decision, misses) or _saves_nothing(advice, decision))
-    )
-    return *misses, *others
+def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
+    plan = plan_with_accepted_misses(advice)
+    misses = (*plan.decisions, *plan.accepted) if plan else ()
+    yield from misses
+    after = plan.after if plan and plan.steps else None
+    later = [*trades_of(after)] if after else []
+    for decision in decisions_besides_misses(advice):
+        if not isinstance(decision, kinds.Trade):
+            yield decision
+            continue
+        twin = next((own for own in later if _is_same_trade(own, decision)), None)
+        is_moot = (after and not twin) or _is_part_of_miss(decision, misses)
+        if _is_answered(advice, decision) or not (is_moot or _saves_nothing(advice, decision)):
+            yield replace(
+                decision, after_plan=after and (after, twin or replace(decision, choices=()))
+            )
+
+
+def _is_answered(advice: Advice, trade: kinds.Trade) -> bool:
+    return any(own and own.id in advice.design.own_words.replies for own in (trade, trade.whole))
+
+
+def _is_same_trade(trade: kinds.Trade, other: kinds.Trade) -> bool:
+    subjects, others = ({*(own.sites or own.workloads)} for own in (trade, other))
+    is_same_option = (trade.topic, trade.current) == (other.topic, other.current)
+    return is_same_option and (subjects == others or bool(subjects & others))
 
 
 def _saves_nothing(advice: Advice, trade: kinds.Trade) -> bool:
     """Tell whether a trade is on an edition of SQL Server that the host licences cover anyway."""
     blueprint = assessment_of(advice).blueprint
     return trade.topic == SQL_EDITION and are_licensed_by_host(blueprint, trade.workloads)
-
-
-def _one_for_each_cause(
-    advice: Advice, waiting: list[kinds.Refused | kinds.Missed]
-) -> Iterator[kinds.Refused | kinds.Missed]:
-    """Yield the decisions, without those that the way out of an earlier refusal also settles."""
-    while waiting:
-        first, *waiting = waiting
-        is_tried = is_small_design(advice) and not first.is_postponed
-        if waiting and is_tried and isinstance(first, kinds.Refused):
-            trial = advice_after_choice(advice, choices_of(advice, first)[0])
-            unanswered = (own for own in waiting if own.id not in advice.design.own_words.replies)
-            settled = [other for other in unanswered if is_settled_in(trial, other)]
-            waiting = [other for other in waiting if other not in settled]
-            first = replace(
-                first,
-                findings=first.findings.union(*(other.findings for other in settled)),
-                settles=tuple(settled),
-            )
-        yield first
 
 
 def _is_part_of_miss(trade: kinds.Trade, misses: Sequence[kinds.Refused | kinds.Missed]) -> bool:
@@ -130,7 +134,7 @@ def _is_part_of_miss(trade: kinds.Trade, misses: Sequence[kinds.Refused | kinds.
         if topic and option
         for name in miss.names
     }
-    cures = (remedy.cure for miss in misses for remedy in miss.remedies if remedy.cure)
+    cures = (cure for miss in misses if miss.has_recommended_fix for cure in miss.best_fix.cures)
     answers |= {(point.label, point.question) for cure in cures for point, _ in cure.changes}
     changed = (point for choice in trade.alternatives for point, _ in choice.changes)
     return any(trade.findings & miss.findings for miss in misses) or any(

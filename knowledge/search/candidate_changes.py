@@ -133,14 +133,12 @@ def blamed_workload(row: Row) -> str:
     return row.loss_provider or row.workload
 
 
-def _could_shorter_resiliency_period_meet_rto(workload: Workload, row: Row) -> bool:
-    """Tell whether a restart waits for an isolated host, and its best case is within the RTO.
+def _restart_waits_for_isolated_host(workload: Workload, row: Row) -> bool:
+    """Tell whether a restart waits for an isolated host.
 
     The cluster waits for such a host during the resiliency period.
     """
     if row.measure is not Measure.RTO or not row.achieved:
-        return False
-    if row.achieved[0] > (row.required or 0):
         return False
     restarts = any(step.mechanism is Mechanism.RESTART for step in row.chain)
     return restarts and any(way.outage == "isolation" for way in workload.recovery["host_layer"])
@@ -164,7 +162,7 @@ def _changes_for_missed_recovery(assessment: Assessment, row: Row) -> Iterator[C
             yield workload_change(name, ROLE_WISH, RESTARTING[0])
         yield workload_change(name, "wishes.second_copy", HYPER_V_REPLICA)
     if not is_shortage(row):
-        if _could_shorter_resiliency_period_meet_rto(workload, row):
+        if _restart_waits_for_isolated_host(workload, row):
             yield site_change(cluster, RESILIENCY_PERIOD, SHORT_PERIOD)
         yield from _changes_to_host_platform(cluster, row)
         yield from _changes_to_workload_protection(blueprint, workload, row)

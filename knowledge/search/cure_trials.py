@@ -35,8 +35,10 @@ class Cure:
     The ``changes`` apply after the ``method`` is used or two sites become ``one_cluster``, if
     either is set. ``drawbacks`` are the new warnings that the cure brings.
 
-    If the cure ``relaxes``, its last change loosens the limit to what is achieved. If other parts
+    If the cure ``relaxes``, its last changes loosen limits to what is achieved. If other parts
     of the cure improve that result, ``reaches`` is the range achieved with them.
+
+    A cure that ``presumes`` fixed facts is never recommended.
 
     At the ``narrowed_sites`` the cure survives only the loss of one building, not of the site.
     """
@@ -48,6 +50,18 @@ class Cure:
     drawbacks: tuple[Noted, ...] = field(default=(), compare=False)
     method: MethodUse | None = None
     narrowed_sites: tuple[str, ...] = ()
+    presumes: tuple[Change, ...] = ()
+    gives_up_cluster: bool = False
+
+    @property
+    def ends_search(self) -> bool:
+        """Whether nothing speaks against the cure, so that no larger one needs to be tried."""
+        return not (self.is_concession or self.presumes or self.gives_up_cluster)
+
+    @property
+    def relaxed_limits(self) -> tuple[Change, ...]:
+        """The changes that loosen an RTO or RPO."""
+        return tuple(own for own in self.changes if self.relaxes and is_recovery_target(own[0]))
 
     @property
     def is_concession(self) -> bool:
@@ -69,6 +83,11 @@ class Cure:
     def changes_no_workload(self) -> bool:
         """Whether the cure changes only sites and links, and so is the same for every workload."""
         return not self.method and all(point.entity != "workload" for point, _ in self.changes)
+
+
+def is_recovery_target(point: Point) -> bool:
+    """Tell whether an answer is a time that the customer requires, such as an RTO."""
+    return point.question_definition.is_requirement and point.question_definition.kind == "duration"
 
 
 def can_try_on_one_workload(row: Row, changes: Changes) -> bool:

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from heapq import heappop, heappush
-from itertools import count
+from itertools import count, islice
 from math import inf
 from operator import attrgetter
 
-from knowledge.advice import Advice, Noted
-from knowledge.estate.assessment.causes import Cause
+from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Event
-from knowledge.estate.planning.workloads import question_id_for_limit
 from knowledge.search.candidate_backups import restore_limit_raised_until_met
 from knowledge.search.candidate_changes import (
     Changes,
@@ -24,13 +22,21 @@ from knowledge.search.candidate_changes import (
     is_shortage,
 )
 from knowledge.search.candidate_methods import (
+    TRIAL_SITE,
     MethodUse,
     methods_meeting_requirement,
     refused_methods_with_way_out,
 )
 from knowledge.search.change_builders import site_change
-from knowledge.search.changes import Change, Point, design_with_changes, places_in_design
+from knowledge.search.changes import Change, design_with_changes, places_in_design
+from knowledge.search.closest_figures import (
+    ClosestTargets,
+    change_relaxing_limit,
+    closest_targets,
+    is_beyond_every_method,
+)
 from knowledge.search.cluster_sample import advice_on_cluster_sample
+from knowledge.search.cure_goal import ROW_KEY, Goal
 from knowledge.search.cure_trials import Cure as Cure
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
@@ -39,7 +45,9 @@ from knowledge.search.cure_trials import (
     is_sound_for_directory,
 )
 from knowledge.search.effort import METHOD, effort_of_changing
+from knowledge.search.fixed_facts import contradicts_specified_fact
 from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.methods.table import method_table
 from knowledge.search.proposals.variant_search import two_site_clusters_for_workload
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.trials import (
@@ -48,68 +56,48 @@ from knowledge.search.trials import (
     design_reduced_to_workloads,
     is_small_design,
     trial_as_it_stands,
-    worse_than,
 )
 from knowledge.search.weakening import (
-    drops_a_requirement,
     requirement_key,
-    sites_narrowed_to_building_loss,
 )
-from knowledge.terms import ReasonStatus, Severity
 
 MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
 """The most trials for one row. The second applies to trials on much of a large design."""
 _MAX_RIVALS = 2
 _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 """The most methods to confirm for one row, and the most further trials after each method."""
-_ROW_KEY = attrgetter("key")
+_Soundness = Callable[[Advice], bool]
 
 
 def cure_for_row(advice: Advice, row: Row) -> Cure | None:
-    """Return the cure for a missed row, which every output shows; None if none is found."""
-    usual = usual_cure_for_row(advice, row)
-    if usual and is_directory_rpo(advice, row):
-        find = partial(_cure_of_directory, advice, row, usual)
-        return cached_across_keeping(advice, f"directory cure {row.key}", find)
-    if row.event is not Event.MAINTENANCE or row.status not in MISSED:
-        return usual
-    lighter = cached_across_keeping(
-        advice, f"second host {row.key}", partial(_cure_by_second_host, advice, row)
-    )
-    return lighter if lighter and (usual is None or lighter.effort < usual.effort) else usual
+    """Return the smallest cure for a missed row that presumes no fact; None if none is found."""
+    return next((cure for cure in cures_for_row(advice, row) if not cure.presumes), None)
 
 
-def _cure_of_directory(advice: Advice, row: Row, usual: Cure) -> Cure | None:
-    """Return a cure that copies no domain controller. Sites are joined only for other systems."""
-    is_sound = partial(is_sound_for_directory, advice, row)
-    if usual.one_cluster:
-        missed = (own for own in assessment_of(advice).rows if own.status in MISSED)
-        stands = any(
-            own.event is Event.SITE and not is_directory_rpo(advice, own) for own in missed
-        )
-    else:
-        stands = is_sound(
-            usual.method.advice if usual.method else advice_after(advice, usual.changes)
-        )
-    return usual if stands else _find_best_cure(advice, row, is_sound, may_join=False)
+def cures_for_row(advice: Advice, row: Row) -> list[Cure]:
+    """Return the cures that one search finds for a row, the best first."""
+    if row.status not in MISSED or refusal_postpones_cure_in_large_design(advice, row):
+        return []
+    find = partial(_find_cures, advice, row, partial(is_sound_for_directory, advice, row))
+    return cached_across_keeping(advice, f"cures {row.key}", find)
+
+
+def cures_copying_controllers(advice: Advice, row: Row) -> list[Cure]:
+    """Return the cures for the RPO of a directory that release 1.7 offered, and we do not."""
+    return _find_cures(advice, row, lambda _: True) if is_directory_rpo(advice, row) else []
 
 
 def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
     """Return the cure that gives the VMs of a single host somewhere to move, without an array."""
+    if row.event is not Event.MAINTENANCE or not is_small_design(advice):
+        return None
     cluster = assessment_of(advice).blueprint.clusters[row.cluster]
-    if cluster.hosts != 1 or not is_small_design(advice):
+    if cluster.hosts != 1:
         return None
     added = site_change(cluster, "host_count", 2)
-    start, goal = advice_after(advice, added.items()), _Goal(advice, row, _ROW_KEY)
+    start, goal = advice_after(advice, added.items()), Goal(advice, row, ROW_KEY)
     cure = _cure_with_remaining_changes(start, goal, confirm=False, trials=MAX_TRIALS)
     return cure and replace(cure, changes=tuple((added | dict(cure.changes)).items()))
-
-
-def usual_cure_for_row(advice: Advice, row: Row) -> Cure | None:
-    """Return the cure by which misses are grouped into decisions, and which so fixes their ids."""
-    if row.status not in MISSED:
-        return None
-    return cached_across_keeping(advice, f"cure {row.key}", partial(_find_best_cure, advice, row))
 
 
 def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
@@ -122,7 +110,7 @@ def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
         if all(point.entity != "workload" for point in changes)
         if not any(changes.keys() <= tried.keys() for tried in own)
     }
-    goals, places = [_Goal(advice, row, _ROW_KEY) for row in rows], places_in_design(advice.design)
+    goals, places = [Goal(advice, row, ROW_KEY) for row in rows], places_in_design(advice.design)
 
     def rank(changes: tuple[Change, ...]) -> tuple[object, ...]:
         what = [
@@ -135,7 +123,11 @@ def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
         trial = advice_after(advice, changes)
         if not any(goal.unmet_or_worsened_row(trial) for goal in goals):
             cure = goals[0].cure_from_trial(trial, changes)
-            if cure.is_plain and goals[0].trial_keeps_method_and_requirements(trial):
+            if (
+                cure.is_plain
+                and cure.ends_search
+                and goals[0].trial_keeps_method_and_requirements(trial)
+            ):
                 yield cure
 
 
@@ -149,40 +141,71 @@ def refusal_postpones_cure_in_large_design(advice: Advice, row: Row) -> bool:
     return row.workload in map(attrgetter("name"), assessment_of(advice).blueprint.obstacles)
 
 
-def _find_best_cure(
-    advice: Advice,
-    row: Row,
-    is_sound: Callable[[Advice], bool] = lambda _: True,
-    *,
-    may_join: bool = True,
-) -> Cure | None:
-    if refusal_postpones_cure_in_large_design(advice, row):
-        return None
+def _find_cures(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
     cures = _cures_by_changing_answers(advice, row, is_sound)
     if is_status_set_by_denial(row):
-        return next((cure for cure in cures if not cure.is_concession), None)
-    smallest = min((cure.effort for cure in cures if not cure.is_concession), default=inf)
-    if smallest > METHOD:
-        cures += _cures_by_changing_method(
-            methods_meeting_requirement(advice, row), row, smallest, is_sound
-        )
-    # Rebuilding sites, or providing for a refused method, comes last.
-    if may_join and all(cure.is_concession for cure in cures):
-        cures += _cures_by_joining_sites(advice, row)
-    if all(cure.is_concession for cure in cures):
-        cures += _cures_by_changing_method(
-            refused_methods_with_way_out(advice, row), row, inf, is_sound
-        )
-    limit = achievable_limit(row)
-    if all(cure.narrowed_sites for cure in cures) and limit and limit > (row.required or 0):
-        return _cure_by_relaxing_limit(advice, row, limit)
-    has_no_copy = limit is None and len(advice.design.sites) == 1
-    return min(cures, key=partial(_cure_sort_key, has_no_copy=has_no_copy), default=None)
+        return [cure for cure in cures if not cure.is_concession]
+    cures += filter(None, [_cure_by_second_host(advice, row)])
+    smallest = min((cure.effort for cure in cures if cure.ends_search), default=inf)
+    if smallest > METHOD and not is_beyond_every_method(row):
+        uses = methods_meeting_requirement(advice, row)
+        cures += _cures_by_changing_method(uses, row, smallest, is_sound)
+        # Rebuilding sites, or providing for a refused method, comes last.
+        if not any(cure.ends_search for cure in cures) and not is_directory_rpo(advice, row):
+            cures += _cures_by_joining_sites(advice, row)
+        if not any(cure.ends_search for cure in cures):
+            uses = refused_methods_with_way_out(advice, row)
+            cures += _cures_by_changing_method(uses, row, inf, is_sound)
+    if all(cure.is_concession or cure.presumes for cure in cures):
+        cures += _smallest_concessions(advice, row, cures, is_sound)
+    possible = (cure for cure in cures if not contradicts_specified_fact(advice, cure.presumes))
+    return sorted(possible, key=partial(_cure_sort_key, row))
 
 
-def _cures_by_changing_answers(
-    advice: Advice, row: Row, is_sound: Callable[[Advice], bool]
+def _smallest_concessions(
+    advice: Advice, row: Row, found: Sequence[Cure], is_sound: _Soundness
 ) -> list[Cure]:
+    """Return the limit that is met as things stand, and a closer one by another method."""
+    limit, cures = achievable_limit(row), []
+    if limit and limit > (row.required or 0):
+        cures.append(_cure_by_relaxing_limit(advice, row, limit))
+    best = min((_limit_after(row, own) for own in (*found, *cures) if own.relaxes), default=inf)
+    closer = [own for own in closest_targets(advice, row) if own.limit < best]
+    tried = (_cure_at_closest_targets(advice, row, own, is_sound) for own in closer[:_MAX_METHODS])
+    return [*cures, *islice(filter(None, tried), 1)]
+
+
+def _cure_at_closest_targets(
+    advice: Advice, row: Row, closest: ClosestTargets, is_sound: _Soundness
+) -> Cure | None:
+    """Return the relaxed targets with what else it takes to meet them; None if nothing does."""
+    method = closest.method
+    table = method_table(advice, row.workload, TRIAL_SITE)
+    start = table.trial_base_advice
+    relaxed = trial_with_proposals(design_with_changes(start.design, closest.relaxed), start)
+    goal = Goal(start, row, ROW_KEY, is_sound, requirements_of=relaxed)
+    cure = _cure_with_remaining_changes(relaxed, goal, confirm=False)
+    if not (cure and cure.ends_search) and not method.chosen:
+        use = MethodUse(table, table.row_after_changes(method, closest.relaxed), closest.relaxed)
+        is_usable = use.row.can_replace_chosen and is_sound(use.advice)
+        cure = _cure_using_method(use, row, requirements_of=relaxed) if is_usable else None
+    if not (cure and cure.ends_search):
+        return None
+    reached = method.outage if row.measure is Measure.RTO else method.loss
+    return replace(
+        cure,
+        changes=(*cure.changes, *closest.relaxed),
+        relaxes=True,
+        reaches=cure.reaches or (reached.achieved if reached else None),
+    )
+
+
+def _limit_after(row: Row, cure: Cure) -> int:
+    point, required = change_relaxing_limit(row, row.required or 0)
+    return int(dict(cure.changes).get(point, required))
+
+
+def _cures_by_changing_answers(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
     """Return the cures that only change answers.
 
     To save time, the changes may be tried on only a part of a large design.
@@ -208,36 +231,42 @@ def _cures_by_changing_answers(
                 lambda missed: any(allowed_candidate_changes(advice, missed)),
             ),
         )
-    goal = _Goal(start, row, _ROW_KEY, is_sound)
+    goal = Goal(start, row, ROW_KEY, is_sound)
     cure = _search_least_effort_cure(start, goal, row, trials, confirm=is_small_design(advice))
     nearest = (
         goal.smallest_concession_from_failed_trials()
-        if cure is None or cure.is_concession
+        if cure is None or not cure.ends_search
         else None
     )
     return [found for found in (cure, nearest) if found]
 
 
 def _cures_by_changing_method(
-    uses: Sequence[MethodUse], target: Row, smallest: float, is_sound: Callable[[Advice], bool]
+    uses: Sequence[MethodUse], target: Row, smallest: float, is_sound: _Soundness
 ) -> Iterator[Cure]:
     """Yield ever smaller cures that use another method, each with the further changes it needs."""
     for use in uses[:_MAX_METHODS]:
         if use.effort >= smallest or not is_sound(use.advice):
             continue
-        goal = _Goal(
-            use.table.trial_base_advice,
-            target,
-            partial(_row_key_before_workload_split, use),
-            use.is_used_in_advice,
-        )
-        found = _cure_with_remaining_changes(use.advice, goal, confirm=not use.table.on_excerpt)
-        if found is None or use.changes_mention_new_site(found.changes):
-            continue
-        cure = replace(found, method=use)
-        if cure.effort < smallest:
-            smallest = smallest if cure.is_concession else cure.effort
+        if (cure := _cure_using_method(use, target)) and cure.effort < smallest:
+            smallest = cure.effort if cure.ends_search else smallest
             yield cure
+
+
+def _cure_using_method(
+    use: MethodUse, target: Row, requirements_of: Advice | None = None
+) -> Cure | None:
+    goal = Goal(
+        use.table.trial_base_advice,
+        target,
+        key=partial(_row_key_before_workload_split, use),
+        is_built=use.is_used_in_advice,
+        requirements_of=requirements_of,
+    )
+    found = _cure_with_remaining_changes(use.advice, goal, confirm=not use.table.on_excerpt)
+    if found is None or use.changes_mention_new_site(found.changes):
+        return None
+    return replace(found, method=use)
 
 
 def _row_key_before_workload_split(use: MethodUse, row: Row) -> Hashable:
@@ -252,7 +281,7 @@ def _row_key_before_workload_split(use: MethodUse, row: Row) -> Hashable:
 
 
 def _cure_with_remaining_changes(
-    start: Advice, goal: _Goal, *, confirm: bool, trials: int = _MAX_FURTHER_TRIALS
+    start: Advice, goal: Goal, *, confirm: bool, trials: int = _MAX_FURTHER_TRIALS
 ) -> Cure | None:
     """Return a cure with the changes, if any, that a rebuilt design needs to reach the goal.
 
@@ -276,10 +305,10 @@ def _cure_by_relaxing_limit(advice: Advice, row: Row, limit: int) -> Cure:
     """
     if (row.event, row.measure) == (Event.CORRUPTION, Measure.RTO):
         limit = restore_limit_raised_until_met(assessment_of(advice).blueprint, row.workload, limit)
-    cure = Cure((_change_relaxing_limit(row, limit),), relaxes=True)
+    cure = Cure((change_relaxing_limit(row, limit),), relaxes=True)
     if not is_small_design(advice):
         return cure
-    goal = _Goal(advice, row, _ROW_KEY)
+    goal = Goal(advice, row, ROW_KEY)
     return replace(
         cure, drawbacks=goal.new_warnings(_advice_with_new_proposals(advice, cure.changes, advice))
     )
@@ -293,25 +322,24 @@ def _advice_with_new_proposals(advice: Advice, changes: Iterable[Change], before
     return trial_with_proposals(design_with_changes(adopted(advice.design), changes), before)
 
 
-def _cure_sort_key(cure: Cure, *, has_no_copy: bool) -> tuple[bool, bool, float]:
-    """Return a key that puts full cures first, then the cures that loosen a limit.
-
-    Cures that survive only the loss of one building come last. With ``has_no_copy`` they come
-    before looser limits, because no copy at another site is given up.
-    """
-    size = cure.reaches[1] if cure.relaxes and cure.reaches else cure.effort
-    return cure.is_concession, cure.relaxes if has_no_copy else bool(cure.narrowed_sites), size
-
-
-def _change_relaxing_limit(row: Row, limit: int) -> Change:
-    return Point("workload", (row.workload,), question_id_for_limit(row.event, row.measure)), limit
+def _cure_sort_key(row: Row, cure: Cure) -> tuple[int, ...]:
+    """Put full cures first, then looser limits, and last those that give up a part of the event."""
+    return (
+        bool(cure.presumes),
+        cure.is_concession,
+        bool(cure.narrowed_sites),
+        cure.gives_up_cluster,
+        _limit_after(row, cure) if cure.relaxes else 0,
+        bool(cure.one_cluster),
+        cure.effort,
+    )
 
 
 def _cures_by_joining_sites(advice: Advice, target: Row) -> Iterator[Cure]:
     if target.event is not Event.SITE or not target.workload:
         return
     for joined in two_site_clusters_for_workload(advice, target.workload):
-        goal = _Goal(advice, target, requirement_key, joined=joined.sites)
+        goal = Goal(advice, target, requirement_key, joined=joined.sites)
         trial = joined.variant.advice
         if cure := _cure_with_remaining_changes(
             trial, goal, confirm=False
@@ -320,18 +348,17 @@ def _cures_by_joining_sites(advice: Advice, target: Row) -> Iterator[Cure]:
 
 
 def _search_least_effort_cure(
-    advice: Advice, goal: _Goal, target: Row, trials: int, *, confirm: bool
+    advice: Advice, goal: Goal, target: Row, trials: int, *, confirm: bool
 ) -> Cure | None:
     """Return the cure of least effort that reaches the goal; None if none is found.
 
     Failed trials are added to ``goal.failures``. With ``confirm``, changes that pass are tried
     again with everything that is proposed after them.
 
-    A cure that survives only the loss of one building, not of the site, is returned only if no
-    other cure passes.
+    A cure that gives something up or presumes a fact is returned only if no other cure passes.
     """
     queue: list[tuple[int, int, Changes]] = []
-    serial, seen, narrowing = count(), {target}, None
+    serial, seen, last_resort = count(), {target}, None
 
     def queue_candidates(state: Advice, row: Row, made: Changes) -> None:
         for more in allowed_candidate_changes(state, row):
@@ -352,128 +379,12 @@ def _search_least_effort_cure(
             continue
         if missed_row is None:
             cure = goal.cure_from_trial(trial, tuple(changes.items()))
-            if not cure.is_concession:
+            if cure.ends_search:
                 return cure
-            narrowing = narrowing or cure
+            last_resort = last_resort or cure
             continue
         goal.failures.append((trial, tuple(changes.items())))
         if missed_row not in seen and missed_row.status in MISSED:
             seen.add(missed_row)
             queue_candidates(trial, missed_row, changes)
-    return narrowing
-
-
-def firm_warnings(advice: Advice) -> Iterator[Noted]:
-    """Yield the findings more severe than a note that no unknown answer puts in doubt."""
-    for noted in advice.findings:
-        if noted.severity != Severity.INFO and noted.status == ReasonStatus.FIRM:
-            yield noted
-
-
-def _ids_of_firm_warnings(advice: Advice) -> frozenset[str]:
-    return frozenset(noted.id for noted in firm_warnings(advice))
-
-
-def _make_worse_row_test(advice: Advice, key: Callable[[Row], Hashable]) -> Callable[[Row], bool]:
-    """Return a function that tells whether a row is worse than it is in the advice.
-
-    For the usual key, all missed rows of a design share one function, so that the cost stays
-    linear.
-    """
-    comparison = partial(worse_than, assessment_of(advice).rows, key)
-    return advice.once("worse rows", comparison) if key is _ROW_KEY else comparison()
-
-
-class _Goal:
-    """The aim of a search: one row must be met while no other row gets worse.
-
-    ``key`` identifies the same row in another design. ``is_built`` tells whether a trial has the
-    method that is tried. ``joined`` are the sites that become one. ``failures`` are the trials that
-    did not reach the goal.
-    """
-
-    def __init__(
-        self,
-        advice: Advice,
-        target: Row,
-        key: Callable[[Row], Hashable],
-        is_built: Callable[[Advice], bool] = lambda _: True,
-        joined: Collection[str] = (),
-    ) -> None:
-        self._target, self._key, self._is_built = target, key, is_built
-        self._before, self._joined = assessment_of(advice), joined
-        self.failures: list[tuple[Advice, tuple[Change, ...]]] = []
-        self._is_worse = _make_worse_row_test(advice, key)
-        self._known = advice.once("firm warnings", partial(_ids_of_firm_warnings, advice))
-
-    def trial_keeps_method_and_requirements(self, trial: Advice) -> bool:
-        """Tell whether a trial uses the method that is tried and still judges every requirement."""
-        return self._is_built(trial) and not drops_a_requirement(self._before, assessment_of(trial))
-
-    def cure_from_trial(self, trial: Advice, changes: tuple[Change, ...]) -> Cure:
-        """Return the cure for a trial that reaches the goal."""
-        return Cure(
-            changes,
-            drawbacks=self.new_warnings(trial),
-            narrowed_sites=self._sites_narrowed_to_building_loss(trial),
-        )
-
-    def _sites_narrowed_to_building_loss(self, trial: Advice) -> tuple[str, ...]:
-        return sites_narrowed_to_building_loss(self._before, assessment_of(trial), self._joined)
-
-    def new_warnings(self, trial: Advice) -> tuple[Noted, ...]:
-        """Return the warnings of a trial that the design did not have before, one of each kind."""
-        new = {noted.id: noted for noted in firm_warnings(trial) if noted.id not in self._known}
-        return tuple(new.values())
-
-    def target_rows_in_trial(self, trial: Advice) -> list[Row]:
-        """Return the rows of a trial that correspond to the target row."""
-        wanted, measure = self._key(self._target), self._target.measure
-        rows = assessment_of(trial).rows
-        return [row for row in rows if row.measure is measure and self._key(row) == wanted]
-
-    def unmet_or_worsened_row(self, trial: Advice) -> Row | None:
-        """Return the target row if it is still not met, else a row that got worse, else None."""
-        for row in self.target_rows_in_trial(trial):
-            if row.status is not Status.MET and row.reason != Cause.FIGURE_MISSING:
-                return row
-        rows = assessment_of(trial).rows
-        return next((row for row in rows if row.status in MISSED and self._is_worse(row)), None)
-
-    def smallest_concession_from_failed_trials(self) -> Cure | None:
-        """Return the cure made from the failed trial that needs the smallest concession, if any."""
-        failures = sorted(
-            self.failures, key=lambda failure: self._worst_target_seconds_in_trial(failure[0])
-        )
-        cures = (
-            self.cure_with_looser_limit_from_trial(trial, changes) for trial, changes in failures
-        )
-        return next(filter(None, cures), None)
-
-    def _worst_target_seconds_in_trial(self, trial: Advice) -> float:
-        achieved = next((row.achieved for row in self.target_rows_in_trial(trial)), None)
-        return achieved[1] if achieved else inf
-
-    def cure_with_looser_limit_from_trial(
-        self, trial: Advice, changes: tuple[Change, ...]
-    ) -> Cure | None:
-        """Return a cure of the changes plus the looser limit that they meet.
-
-        Return None unless that limit is shorter than the limit that is met at present.
-        """
-        if not self.trial_keeps_method_and_requirements(
-            trial
-        ) or self._sites_narrowed_to_building_loss(trial):
-            return None
-        for row in self.target_rows_in_trial(trial)[:1]:
-            limit = achievable_limit(row)
-            if limit and (row.required or 0) < limit < (achievable_limit(self._target) or inf):
-                relaxed = _change_relaxing_limit(row, limit)
-                if self.unmet_or_worsened_row(advice_after(trial, [relaxed])) is None:
-                    return Cure(
-                        (*changes, relaxed),
-                        relaxes=True,
-                        reaches=row.achieved,
-                        drawbacks=self.new_warnings(trial),
-                    )
-        return None
+    return last_resort

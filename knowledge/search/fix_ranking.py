@@ -11,14 +11,14 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.answered_conditions import DENY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
-from knowledge.estate.assessment.ordering.cost import compare_order_costs
+from knowledge.estate.assessment.ordering.cost import RelativeCost, compare_order_costs
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.assessment.ordering.prices import item_cost
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import THIRD_PLACE, PartKind
 from knowledge.search.changes import Point
-from knowledge.search.cures import firm_warnings
+from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.weakening import requirement_key
 from knowledge.tables.storage_space import GIB, TB
 from knowledge.terms import Verdict
@@ -96,8 +96,13 @@ def _count_arbiters_at_denied_place(advice: Advice) -> int:
 
 def orders_less(advice: Advice, other: Advice) -> bool:
     """Tell whether an order list costs less than another, as far as prices and weights go."""
+    return order_cost(advice, other).is_lower
+
+
+def order_cost(advice: Advice, other: Advice) -> RelativeCost:
+    """Return the cost of an order list relative to another."""
     order, other_order = [*_comparable_order(advice)], [*_comparable_order(other)]
-    return compare_order_costs(order, other_order, advice.design.prices).is_lower
+    return compare_order_costs(order, other_order, advice.design.prices)
 
 
 def unweighed_purchases(advice: Advice, changed: Iterable[Point]) -> set[tuple[str, str]]:

@@ -1,8 +1,8 @@
-"""Applies a cure, and finds which other misses it removes and which protection is lost by it."""
+"""Applies a cure, and finds which protection is lost by it."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -12,15 +12,15 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, design_with_changes
-from knowledge.search.comparison.protection import Loss, lost_protection
-from knowledge.search.cures import Cure, cure_for_row
-from knowledge.search.fix_ranking import orders_less
+from knowledge.search.comparison.protection import Loss, lost_protection, sites_giving_up_cluster
+from knowledge.search.cures import Cure
+from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
+from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.shared_causes import extend_cure_to_same_cause
 from knowledge.search.trials import MISSED, advice_after, is_small_design
-from knowledge.search.weakening import requirement_key
 
 
 def advice_after_cure(advice: Advice, rows: Sequence[Row], cure: Cure, new_site: str) -> Advice:
@@ -37,7 +37,7 @@ def advice_after_cure(advice: Advice, rows: Sequence[Row], cure: Cure, new_site:
 
 def advice_after_curing_changes(advice: Advice, changes: Sequence[Change]) -> Advice:
     """Return the advice after exactly these changes. Those to something owned become plans."""
-    after = _advice_after_changes_adopting_if_unmet(advice, changes)
+    after = _advice_after_changes_adopting_if_better(advice, changes)
     return advice_with_owned_changes_as_plans(advice, after)
 
 
@@ -45,63 +45,6 @@ def rows_still_missed(advice: Advice, rows: Sequence[Row]) -> tuple[Row, ...]:
     """Return the missed rows of a changed design that correspond to some earlier rows."""
     missed = {row.key: row for row in assessment_of(advice).rows if row.status in MISSED}
     return tuple(missed[row.key] for row in rows if row.key in missed)
-
-
-def rows_cured_by(
-    advice: Advice, rows: Sequence[Row], cure: Cure, among: Collection[Row]
-) -> set[Row]:
-    """Return the missed rows of ``among`` that the cure of ``rows`` also cures.
-
-    In a large design, a cure that changes a workload is not tried, unless it joins two sites. The
-    rows are then found by comparing their own cures with this cure.
-    """
-    covered, changes = extend_cure_to_same_cause(advice, rows, cure)
-    if is_small_design(advice) or cure.one_cluster:
-        after = assessment_of(_apply_cure(advice, rows, cure, changes, TRIAL_SITE))
-    elif cure.changes_no_workload:
-        after = assessment_of(advice_after(advice, changes))
-    else:
-        return set(covered).intersection(among) | _rows_whose_cure_is_included(
-            advice, covered, cure, among
-        )
-    missed = [row for row in after.rows if row.status in MISSED]
-    keys, kinds = {row.key for row in missed}, {requirement_key(row) for row in missed}
-    clusters, workloads = after.blueprint.clusters, {"", *after.blueprint.workloads}
-    cured_workloads = {row.workload for row in rows}
-    return {
-        row
-        for row in among
-        if row.workload in workloads or row.workload in cured_workloads
-        if row.key not in keys
-        if (row.cluster in clusters and not row.chain) or requirement_key(row) not in kinds
-    }
-
-
-def _rows_whose_cure_is_included(
-    advice: Advice, covered: Sequence[Row], cure: Cure, among: Collection[Row]
-) -> set[Row]:
-    """Return further rows of the covered workloads whose own cure is a part of the given cure."""
-    names = {row.workload for row in covered}
-    requirements = {
-        (row.event, row.measure, row.reason, row.required)
-        for row in among
-        if row.workload == covered[0].workload and _is_part_of_cure(cure_for_row(advice, row), cure)
-    }
-    return {
-        row
-        for row in among
-        if row.workload in names
-        if (row.event, row.measure, row.reason, row.required) in requirements
-    }
-
-
-def _is_part_of_cure(part: Cure | None, whole: Cure) -> bool:
-    if part is None or part.one_cluster:
-        return False
-    part_method, whole_method = (
-        use and (use.table.name, use.row.id) for use in (part.method, whole.method)
-    )
-    return part_method in (None, whole_method) and set(part.changes) <= set(whole.changes)
 
 
 def protection_lost_by_cure(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
@@ -127,10 +70,12 @@ def _apply_cure(
     elif use := cure.method:
         names = list(dict.fromkeys(row.workload for row in rows))
         design = use.design(new_site, names[1:] if names[0] == use.table.name else [])
-        if changes:  # they were tried on the variant that the method leads to
+        if len(cure.changes) > len(
+            cure.relaxed_limits
+        ):  # they were tried on the variant that the method leads to
             design = adopted(design)
     else:
-        return _advice_after_changes_adopting_if_unmet(advice, changes)
+        return _advice_after_changes_adopting_if_better(advice, changes)
     # The cure may have been found before the latest remarks and kept choices.
     design = (
         replace(design, own_words=advice.design.own_words)
@@ -147,26 +92,33 @@ def _protection_lost_in_large_design(advice: Advice, changes: Sequence[Change]) 
     """
     trial = advice_after(advice, changes)
     after = (
-        _advice_after_changes_adopting_if_unmet(advice, changes)
+        _advice_after_changes_adopting_if_better(advice, changes)
         if assessment_of(trial).status.is_met
         else trial
     )
     return lost_protection(advice, after)
 
 
-def _advice_after_changes_adopting_if_unmet(advice: Advice, changes: Sequence[Change]) -> Advice:
+def _advice_after_changes_adopting_if_better(advice: Advice, changes: Sequence[Change]) -> Advice:
     """Return the advice after a cure that only changes answers.
 
-    The cure was tried with the proposals fixed. They stay open if every requirement is met that
-    way, unless that buys a cluster where standalone hosts suffice.
+    The cure was tried with the proposals fixed. They stay open unless that misses more, gives up a
+    cluster, or buys a cluster where standalone hosts suffice.
     """
 
+    def faults(trial: Advice) -> tuple[int, int, bool]:
+        flaws = flaws_of(trial)
+        return flaws.missed, flaws.unproven, bool(sites_giving_up_cluster(advice, trial))
+
     after = _recommend_after_changes(advice.design, changes, advice)
-    if any(advice.design.proposed.values()) and (
-        not assessment_of(after).status.is_met or _buys_needless_cluster(advice, changes, after)
-    ):
-        return _recommend_after_changes(adopted(advice.design), changes, advice)
-    return after
+    if not proposed_architecture(advice.design):
+        return after
+    is_needless = _buys_needless_cluster(advice, changes, after)
+    is_same = proposed_architecture(after.design) == proposed_architecture(advice.design)
+    if not is_needless and (is_same or not any(faults(after))):
+        return after
+    fixed = _recommend_after_changes(adopted(advice.design), changes, advice)
+    return fixed if is_needless or faults(fixed) < faults(after) else after
 
 
 def _buys_needless_cluster(advice: Advice, changes: Sequence[Change], after: Advice) -> bool:

@@ -41,10 +41,12 @@ def worthwhile_answers_table() -> Mapping[str, Mapping[str, str | list[str]]]:
 
 
 def is_stated_as_unavailable(answer: Answer) -> bool:
-    """Return whether the user has said that something is not available.
+    """Return whether the user has said that something is not available, or stated a fixed fact.
 
-    No remedy asks for it then.
+    No remedy asks for another answer then.
     """
+    if answer.question.is_fixed:
+        return answer.status == GIVEN and not answer.proposed
     return answer.status == GIVEN and answer.value == "no" and answer.question.id.startswith(_MEANS)
 
 

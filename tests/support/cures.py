@@ -12,8 +12,8 @@ from pathlib import Path
 from documents.handover.build.plan import build_plan_files
 from facts.design_file import write
 from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import Missed, Refused, Remedy
-from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
+from knowledge.briefing.decision_kinds import Remedy
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.search.taking_cures import advice_after_cure
 from tests.support.finished_designs import finished
 
@@ -34,11 +34,13 @@ advice_on = partial(finished, as_of=AS_OF, propose=True)
 
 
 def remedies_by_decision(advice: Advice) -> list[tuple[Remedy, ...]]:
-    """The remedies of each decision on a miss, in the order of page one."""
-    decisions = (
-        own for own in decisions_on_refusals_and_misses(advice) if isinstance(own, Missed | Refused)
-    )
-    return [decision.remedies for decision in decisions if decision.remedies]
+    """The cures of each decision on a miss, in the order of the plan; else its bare rows."""
+    plan = plan_of(advice)
+    return [
+        (own.best_fix.remedies if own.has_recommended_fix else ()) or own.remedies
+        for own in (plan.decisions if plan else ())
+        if own.remedies
+    ]
 
 
 def saved_after(advice: Advice, remedy: Remedy) -> str:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from facts.design import Design
+from facts.design import Design, same_name
 from facts.question_bank import by_id
 from facts.sections.own_words import (
     ACCEPTED,
@@ -24,19 +25,21 @@ from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.locality import (
-    PENDING,
     advice_before_choice,
     replaced_proposals,
     with_proposals_held,
 )
-from knowledge.briefing.choices.named_choices import choices_of, unlisted_choices
+from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
+from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
-from knowledge.briefing.miss_decisions import decisions_on_refusals_and_misses
+from knowledge.briefing.plan.earlier_ids import decision_behind_id
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_DENIED
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
+from knowledge.search.differences import PENDING
 from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import (
@@ -67,9 +70,8 @@ def find_choice(
         numbered = numbered.asked_for()
     choices = {own.id: own for own in options_of(advice, numbered)}
     if choice_id not in choices:
-        for unlisted in unlisted_choices(advice, numbered.decision):
-            if unlisted.id == choice_id:
-                return numbered, unlisted
+        if unlisted := _unlisted_option(advice, numbered, choices.values(), choice_id):
+            return numbered, unlisted
         raise ValueError(f"no choice {choice_id!r}; valid ids: {', '.join(choices)}")
     if asks := choices[choice_id].asks:
         questions = ", ".join(f"{point.question} ({point.label or 'design'})" for point in asks)
@@ -77,9 +79,19 @@ def find_choice(
     return numbered, choices[choice_id]
 
 
+def _unlisted_option(
+    advice: Advice, numbered: NumberedDecision, listed: Iterable[Choice], choice_id: str
+) -> Choice | None:
+    if not (raised := next((own.raised for own in listed if own.raised), None)):
+        return unlisted_choice(advice, numbered.decision, choice_id)
+    fix = unlisted_choice(advice_before_choice(advice, numbered.id), raised, choice_id)
+    return fix and replace(fix, withdraws=numbered.id, raised=raised)
+
+
 def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
     """Return a decision that is listed in parts, or within the decision on a miss."""
-    for part in (*decisions_besides_misses(advice), *decisions_on_refusals_and_misses(advice)):
+    regrouped = decision_behind_id(advice, decision_id)
+    for part in [regrouped] if regrouped else decisions_besides_misses(advice):
         whole = part.whole or part
         if decision_id in (part.id, whole.id):
             is_wider = (whole.sites, whole.workloads) != (part.sites, part.workloads)
@@ -109,17 +121,66 @@ def design_with_choice(
 ) -> Design:
     """Return the design after a choice, with its record. ``subject`` names it if it lapses."""
     if choice.is_current:
-        words = advice.design.own_words.with_reply(
-            numbered.id, record_of_keeping(advice, numbered, choice, subject)
+        words = numbered.words_with_reply(
+            advice.design.own_words, record_of_keeping(advice, numbered, choice, subject)
         )
         return replace(stated_design(advice), own_words=words)
     if has_inherited_results(advice):
         advice = replace(advice)  # a copy has no cached trials
     before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
-    after, decision = (
-        advice_after_choice(advice, choice, new_site),
-        choice.raised or numbered.decision,
+    if not choice.tried:
+        return _with_record(before, advice_after_choice(advice, choice), numbered, choice, subject)
+    steps = [*_with_recommended_fixes(before, steps_needed_by(before, choice)), (numbered, choice)]
+    return _design_with_fixes(before, steps, {numbered.id: subject}, new_site)
+
+
+def design_with_plan(
+    advice: Advice, *, subjects: Mapping[str, str] | None = None, new_site: str = TRIAL_SITE
+) -> Design:
+    """Return the design after the whole plan, with a record for each step.
+
+    ``subjects`` has the name of each decision by its id. A site that is added is ``new_site``.
+    """
+    plan = plan_of(advice)
+    steps = _with_recommended_fixes(advice, plan.steps if plan else ())
+    return _design_with_fixes(advice, steps, subjects or {}, new_site)
+
+
+def _with_recommended_fixes(
+    advice: Advice, steps: Iterable[Decision]
+) -> Iterator[tuple[NumberedDecision, Choice]]:
+    for step in steps:
+        listed = (own for own in numbered_decisions(advice) if own.id == step.id)
+        yield next(listed, NumberedDecision(0, step.id, step, Reply())), choices_of(advice, step)[0]
+
+
+def _design_with_fixes(
+    advice: Advice,
+    steps: Iterable[tuple[NumberedDecision, Choice]],
+    subjects: Mapping[str, str],
+    new_site: str,
+) -> Design:
+    design = stated_design(advice)
+    is_name_free = {same_name(TRIAL_SITE), same_name(new_site)}.isdisjoint(
+        same_name(site.name) for site in design.sites
     )
+    for numbered, fix in steps:
+        difference = fix.trial.difference
+        if is_name_free and new_site != TRIAL_SITE:
+            difference = difference.with_site_named(TRIAL_SITE, new_site)
+        changed = difference.applied_to(design)
+        assert changed, "the plan offers no fix that cannot follow its earlier steps"
+        after = trial_with_proposals(changed, fix.trial.after)
+        design = _with_record(advice, after, numbered, fix, subjects.get(numbered.id, ""))
+        advice = after
+    return design
+
+
+def _with_record(
+    before: Advice, after: Advice, numbered: NumberedDecision, choice: Choice, subject: str
+) -> Design:
+    """Return the design after a choice that has changed it, with the record of that choice."""
+    decision = choice.raised or numbered.decision
     design, reply_id = stated_design(after), numbered.id
     if choice.id == DENY and not choice.changes:
         # With a miss that no proposal can remove, the search would drop protection that is needed.
@@ -146,9 +207,8 @@ def design_with_choice(
         )
     held = design.own_words.replies.get(PENDING, Reply()).held
     reply = replace(reply, held=tuple(dict.fromkeys((*held, *reply.held))))
-    return replace(
-        design, own_words=design.own_words.with_reply(PENDING, Reply()).with_reply(reply_id, reply)
-    )
+    words = design.own_words.with_reply(PENDING, Reply())
+    return replace(design, own_words=replace(numbered, id=reply_id).words_with_reply(words, reply))
 
 
 def record_of_keeping(

@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from facts.versions.recorded_choices import values_still_set
 from knowledge.advice import Advice
-from knowledge.briefing.answers.replies import CURED_TOPICS, NumberedDecision
+from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.trade_options import build_trade
-from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
+from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Choice, Decision, Trade
 from knowledge.briefing.decisions import customer_decisions_for, decisions_besides_misses
 from knowledge.estate.assessment.answered_conditions import ASSUME
 from knowledge.estate.planning.build import blueprint_of
@@ -47,7 +47,13 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
     if options:
         like = twin or Choice(taken.id)
         taken = replace(
-            like, id=taken.id, is_current=True, changes=taken.changes, remedies=(), asks=()
+            like,
+            id=taken.id,
+            is_current=True,
+            changes=taken.changes,
+            remedies=(),
+            asks=(),
+            tried=None,
         )
     yield replace(taken, is_acceptable=taken.is_acceptable or is_fix or not options)
     for option in options or [Choice(ACCEPT if is_fix else ASSUME)]:

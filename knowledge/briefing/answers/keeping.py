@@ -6,16 +6,15 @@ from dataclasses import replace
 
 from facts.sections.own_words import OwnWords
 from knowledge.advice import Advice
-from knowledge.briefing.choices.named_choices import choices_of
-from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice
+from knowledge.briefing.choices.outcomes import ChoiceEffect
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.decisions import known_customer_decisions
+from knowledge.briefing.plan.planning import ids_of_accepted_misses
 from knowledge.estate.assessment.answered_conditions import asked_conditions
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.lasting_results import with_inherited_results
 from knowledge.search.proposals.decided.holding import decided_answers, keeps_decided
 from knowledge.search.proposals.variants import advice_on_stated_sites
-from knowledge.search.trials import is_small_design
 
 
 def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
@@ -28,6 +27,8 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     )
     if not only_adds or advice_on_stated_sites(advice) is not advice:
         return None
+    if ids_of_accepted_misses(words) != ids_of_accepted_misses(advice.design.own_words):
+        return None  # the rest of the plan is worked out anew
     held_before = {own for reply in earlier.values() for own in reply.held}
     new_holds = words.holding_only(lambda own: own not in held_before)
     holds_more = any(reply.held for reply in new_holds.replies.values())
@@ -41,12 +42,11 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
         )
 
     fixes = (
-        advice_after_choice(advice, choice)
-        for decision in (
-            known_customer_decisions(advice) if holds_more and is_small_design(advice) else ()
-        )
+        fix.tried.after
+        for decision in (known_customer_decisions(advice) if holds_more else ())
         if isinstance(decision, Refused | Missed)
-        for choice in choices_of(advice, decision)
+        for fix in decision.fixes or ()
+        if fix.tried
     )
     if not all(map(is_valid, (advice, *fixes))):
         return None

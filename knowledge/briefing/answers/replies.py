@@ -5,12 +5,27 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 
-from facts.sections.own_words import ACCEPTED, DECLINED, Reply, id_from_topic_and_facts, topic_of_id
+from facts.sections.own_words import (
+    ACCEPTED,
+    DECLINED,
+    OwnWords,
+    Reply,
+    id_from_topic_and_facts,
+    topic_of_id,
+)
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import ACCEPT, Choice, Conditional, Decision, Trade
+from knowledge.briefing.decision_kinds import (
+    ACCEPT,
+    CURED_TOPICS,
+    Choice,
+    Conditional,
+    Decision,
+    Trade,
+)
 from knowledge.briefing.decisions import customer_decisions_for
 from knowledge.briefing.failures.single_points import single_points_of_failure
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import (
     ADD,
     CONFIRM,
@@ -25,7 +40,6 @@ from knowledge.search.methods.designs import chosen_method, is_method_chosen_by_
 from knowledge.tables.choices import trades_by_topic
 
 _NO_REPLY = Reply()
-CURED_TOPICS = ("refused", "missed")
 _CONDITIONS = tuple(
     condition_topic(proviso) for proviso in Proviso if proviso is not Proviso.PLANNED
 )
@@ -39,6 +53,12 @@ class NumberedDecision:
     id: str
     decision: Decision
     reply: Reply
+    earlier_id: str = ""
+    """The id under which its reply is stored, if its misses were grouped otherwise then."""
+
+    def words_with_reply(self, words: OwnWords, reply: Reply) -> OwnWords:
+        """Return the own words with another reply to this decision."""
+        return words.with_reply(self.earlier_id, _NO_REPLY).with_reply(self.id, reply)
 
     @property
     def is_made(self) -> bool:
@@ -123,15 +143,25 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
 
 
 def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]:
-    """Number the decisions by their topics, so that one keeps its place when it is made."""
+    """Number the plan first, and the rest by topic, so that a trade keeps its place when made."""
     replies = advice.design.own_words.replies
     found = decisions_by_reply_id(advice, customer_decisions_for(advice))
-    topics = (*CURED_TOPICS, "unanswered", *trades_by_topic(), *_CONDITIONS)
-    places = {topic: place for place, topic in enumerate(topics)}
+    topics = ("unanswered", *trades_by_topic(), *_CONDITIONS)
+    places = dict.fromkeys(CURED_TOPICS, -1) | {topic: place for place, topic in enumerate(topics)}
+    earlier = {new: old for old in replies for new in ids_standing_for(advice, old)[:1]}
     ids = sorted(found, key=lambda key: places.get(found[key].topic, len(places)))
     for number, key in enumerate(ids, 1):
-        reply = replies.get(key, _NO_REPLY)
-        yield NumberedDecision(number=number, id=key, decision=found[key], reply=reply)
+        earlier_id = "" if key in replies else earlier.get(key, "")
+        reply = replies.get(earlier_id or key, _NO_REPLY)
+        yield NumberedDecision(
+            number=number, id=key, decision=found[key], reply=reply, earlier_id=earlier_id
+        )
+
+
+def ids_standing_for(advice: Advice, earlier_id: str) -> tuple[str, ...]:
+    """Return the open decisions on the misses of a stored id, which are now grouped otherwise."""
+    plan = plan_of(advice)
+    return plan.ids_by_earlier_id.get(earlier_id, ()) if plan else ()
 
 
 def decisions_on_single_points(advice: Advice) -> Iterator[Trade]:
@@ -249,7 +279,7 @@ def unmatched_replies(advice: Advice) -> Mapping[str, Reply]:
     replies = advice.design.own_words.replies
     if not replies:
         return {}
-    matched = {decision.id for decision in numbered_decisions(advice)}
+    matched = {decision.earlier_id or decision.id for decision in numbered_decisions(advice)}
     matched.update(
         reply_id
         for choice in method_choices_with_architect_reason(advice)

@@ -12,6 +12,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.answers.agreement import Agreement, agreement_of
 from knowledge.briefing.answers.replies import (
     NumberedDecision,
+    ids_standing_for,
     numbered_decisions,
     unmatched_replies,
 )
@@ -112,6 +113,10 @@ def _matched_with_today(
     waiting = {own.id: own for own in numbered_decisions(advice)}
     same_id = {own.id: waiting.pop(own.id) for own in recorded if own.id in waiting}
     for signed in recorded:
+        if regrouped := () if signed.is_made else ids_standing_for(advice, signed.id):
+            parts = (waiting.pop(key) for key in regrouped if key in waiting)
+            yield from (replace(signed, id=own.id, reply=own.reply, today=own) for own in parts)
+            continue
         today = same_id.get(signed.id)
         if today is None and names.renamed:  # ids depend on names
             alike = [key for key, own in waiting.items() if _is_alike(signed, own)]

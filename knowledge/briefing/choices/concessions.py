@@ -24,7 +24,7 @@ _NOT_RECOVERED = {"survive.site": "no", "second_copy.site": "none", "wishes.seco
 def looser_limits(decision: Refused | Missed) -> Iterator[Choice]:
     """Yield the concession of what is achieved, if it settles every row."""
     limits: dict[Point, int] = {}
-    for row in (row for remedy in decision.remedies for row in remedy.rows):
+    for row in decision.rows_to_cure:
         limit = achievable_limit(row) or 0
         # The time of a restore changes with its limit, which sets the order of the restores.
         if (
@@ -41,7 +41,7 @@ def looser_limits(decision: Refused | Missed) -> Iterator[Choice]:
 
 def fewer_recovered_systems(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
     """Yield the concession of recovering only the systems for which the other site has room."""
-    rows = [row for remedy in decision.remedies for row in remedy.rows]
+    rows = decision.rows
     crowded = [
         row
         for row in rows
@@ -49,7 +49,9 @@ def fewer_recovered_systems(advice: Advice, decision: Refused | Missed) -> Itera
     ]
 
     def makes_room(names: Iterable[str]) -> bool:
-        return not rows_still_missed(advice_after(advice, _left_out(advice, names)), rows)
+        return not rows_still_missed(
+            advice_after(advice, _left_out(advice, names)), decision.rows_to_cure
+        )
 
     ranked = _most_dispensable_first(advice, crowded)
     most = min(len(ranked), len({row.workload for row in crowded}) - 1)

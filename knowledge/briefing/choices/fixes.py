@@ -2,170 +2,171 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import islice
+from itertools import chain, islice
 
 from knowledge.advice import Advice
 from knowledge.briefing.choices.concessions import fewer_recovered_systems, looser_limits
-from knowledge.briefing.choices.joined_cures import joined_cures
-from knowledge.briefing.choices.locality import sites_losing_existing_cluster
-from knowledge.briefing.choices.needless_changes import without_needless_changes
-from knowledge.briefing.choices.outcomes import advice_after_choice
+from knowledge.briefing.choices.fix_order import best_fix_first, is_known_to_cost_less
+from knowledge.briefing.choices.joined_cures import joined_cures, row_groups_to_cure
+from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
+from knowledge.briefing.choices.outcomes import advice_after_choice, advice_after_untried_fix
 from knowledge.briefing.choices.ways_out import (
     completed_way,
     is_tried_in_full,
     untried_ways_out,
     works_as_it_is,
 )
-from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
 from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.cure_trials import is_directory_rpo
-from knowledge.search.cures import cure_for_row, rival_cures
-from knowledge.search.fix_ranking import (
-    flaws_of,
-    orders_less,
-    unweighed_purchases,
+from knowledge.search.cures import (
+    cures_copying_controllers,
+    cures_for_row,
+    rival_cures,
 )
+from knowledge.search.differences import difference_between
+from knowledge.search.fix_ranking import flaws_of
+from knowledge.search.fixed_facts import contradicts_specified_fact, facts_presumed
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.proposals.as_built import have_same_blueprint
+from knowledge.search.proposals.variants import stated_design
 from knowledge.search.trials import is_small_design
 
-_MAX_OFFERED, _MAX_STARTS = 2, 5
-_UNPROTECTED = {
-    ("deployment", "standalone"),
-    *((f"wishes.{layer}", "nothing") for layer in ("guest_layer", "host_layer", "second_copy")),
-}
+_MAX_CURES, _MAX_WAYS, _MAX_STARTS, _MAX_LARGE_STARTS = 2, 3, 5, 2
 
 
-def offered_fixes(advice: Advice, decision: Refused | Missed) -> list[Choice]:
-    """Return up to two fixes. Each takes trials."""
-    find = _fixes_of_refusal if isinstance(decision, Refused) else _fixes_of_miss
+def offered_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
+    """Return up to two fixes, the best first. Unless the plan has found them, this takes trials."""
+    if decision.fixes is not None:
+        return decision.fixes
+    find = _best_two_fixes if is_tried_in_full(advice, decision) else _fixes_in_large_design
     return cached_across_keeping(advice, f"fixes of {decision.id}", partial(find, advice, decision))
 
 
-def fixes_as_found(advice: Advice, decision: Refused | Missed) -> list[Choice]:
-    """Return the fixes before they are shortened, compared and selected."""
-    starts = [*looser_limits(decision), *untried_ways_out(advice, decision, by_name=True)]
-    starts = [*joined_cures(advice, decision), *starts]
-    ways = [way for start in starts if (way := completed_way(advice, decision, start))]
-    return [*(ways if len(ways) > 1 else ()), *_fixes_that_copy_controllers(advice, decision)]
+def further_fixes(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
+    """Yield all fixes that can be found, for ids that earlier releases gave out."""
+    groups = row_groups_to_cure(advice, decision)
+    starts = chain(
+        looser_limits(decision),
+        (
+            joined_cures(advice, Remedy(rows, cure), groups)
+            for find in (cures_for_row, cures_copying_controllers)
+            for rows in groups[:1]
+            for cure in find(advice, rows[0])
+        ),
+        _ways_out(advice, decision, untried_ways_out(advice, decision)),
+        fewer_recovered_systems(advice, decision),
+    )
+    return _working(advice, decision, starts)
 
 
-def _fixes_that_copy_controllers(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
-    """Yield the usual cures if we advise against one of them, which release 1.7 offered."""
-    cured = [own for own in decision.remedies if own.cure and not own.cured_along]
-    of_directory = (own for own in cured if is_directory_rpo(advice, own.rows[0]))
-    if any(own.cure != cure_for_row(advice, own.rows[0]) for own in of_directory):
-        yield Choice("", remedies=tuple(replace(own, is_usual=True) for own in cured))
+def tried_fix(fix: Choice, decision: Refused | Missed, before: Advice, after: Advice) -> Choice:
+    """Return a fix with the result of its trial."""
+    trial = TriedFix(
+        before=before,
+        after=after,
+        difference=difference_between(stated_design(before), stated_design(after)),
+        settled=(problems_raised(before, decision) & problems_of(before)) - problems_of(after),
+    )
+    return replace(fix, tried=trial, presumes=facts_presumed(before, after))
 
 
-def _fixes_of_refusal(advice: Advice, decision: Refused | Missed) -> list[Choice]:
-    starts = joined_cures(advice, decision)
-    if not any(start.is_concession for start in starts):
-        starts += looser_limits(decision)
-    return _best_ways_out(advice, decision, [*starts, *untried_ways_out(advice, decision)])
+def _working(
+    advice: Advice, decision: Refused | Missed, fixes: Iterable[Choice]
+) -> Iterator[Choice]:
+    """Yield the fixes that settle something and contradict no fact, each with its trial."""
+    for untried in fixes:
+        fix = tried_fix(untried, decision, advice, advice_after_untried_fix(advice, untried))
+        if fix.trial.settled and not contradicts_specified_fact(advice, fix.presumes):
+            yield fix
 
 
-def _fixes_of_miss(advice: Advice, decision: Refused | Missed) -> list[Choice]:
-    """Return the best fix, followed by a concession or else by the next best fix."""
-    fixes, is_small = joined_cures(advice, decision), is_small_design(advice)
-    concessions = [*looser_limits(decision)]
+def _best_two_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
+    working = partial(_working, advice, decision)
+    fixes = [*working(_fixes_from_cures(advice, decision))]
+    if isinstance(decision, Missed):
+        fixes += working(_rival_fixes(advice, decision))
+    fixes += working(
+        own for own in looser_limits(decision) if works_as_it_is(advice, decision, own)
+    )
+    if isinstance(decision, Refused) or all(own.is_concession or own.presumes for own in fixes):
+        starts = sorted(untried_ways_out(advice, decision), key=lambda own: own.is_concession)
+        if any(own.is_concession and works_as_it_is(advice, decision, own) for own in fixes):
+            starts = [own for own in starts if not own.is_concession]
+        fixes += islice(working(_ways_out(advice, decision, starts[:_MAX_STARTS])), _MAX_WAYS)
+    if not any(own.is_concession for own in fixes):
+        fixes += working(_ways_out(advice, decision, fewer_recovered_systems(advice, decision)))
     if not fixes:
-        fixes = _best_ways_out(advice, decision, untried_ways_out(advice, decision))[:1]
-    elif is_small:
-        fixes = [without_needless_changes(advice, decision, fix) for fix in fixes]
-        fixes = _best_first(advice, [*fixes, *_rival_fixes(advice, decision)])
-    if fixes and fixes[0].is_concession:
-        return fixes[:1]
-    if is_small and not concessions:
-        concessions = _best_ways_out(advice, decision, [*fewer_recovered_systems(advice, decision)])
-    others = (fix for fix in fixes[1:] if works_as_it_is(advice, decision, fix))
-    return [*fixes[:1], *(concessions or islice(others, 1))]
-
-
-def _rival_fixes(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
-    """Yield other changes of the sites that settle a miss. A larger change may cost less."""
-    rows = tuple(row for remedy in decision.remedies for row in remedy.rows)
-    for cure in rival_cures(advice, [remedy.rows[0] for remedy in decision.remedies]):
-        fix = Choice("", remedies=(Remedy(rows, cure),))
-        if works_as_it_is(advice, decision, fix):
-            yield without_needless_changes(advice, decision, fix)
-
-
-def _best_ways_out(
-    advice: Advice, decision: Refused | Missed, starts: Sequence[Choice]
-) -> list[Choice]:
-    """Complete some first changes, and return the best ways that work."""
-    starts = sorted(starts, key=lambda start: start.is_concession)
-    if not is_tried_in_full(advice, decision):
-        ways = (completed_way(advice, decision, start) for start in starts[:_MAX_OFFERED])
-        return [*islice(filter(None, ways), 1)]
-    found: list[Choice] = []
-    for start in starts[:_MAX_STARTS]:
-        if len(found) == _MAX_OFFERED:
-            break
-        if start.is_concession and any(_includes(start, other) for other in found):
-            continue
-        if way := completed_way(advice, decision, start):
-            found = _best_first(advice, [*found, without_needless_changes(advice, decision, way)])
-    return found
-
-
-def _best_first(advice: Advice, fixes: Sequence[Choice]) -> list[Choice]:
-    """Rank fixes, and drop those that add nothing to a better one. Equal ones keep their order."""
-    ranked: list[Choice] = []
-    for fix in fixes:
-        beaten = (place for place, other in enumerate(ranked) if _is_better(advice, fix, other))
-        ranked.insert(next(beaten, len(ranked)), fix)
-    return [
-        fix
-        for place, fix in enumerate(ranked)
-        if not any(_adds_nothing(advice, fix, better) for better in ranked[:place])
+        return ()
+    best, *others = best_fix_first(fixes)
+    unproven = max(flaws_of(own).unproven for own in (advice, best.trial.after))
+    complete = [
+        own
+        for own in others
+        if own.trial.settled >= best.trial.settled
+        if flaws_of(own.trial.after).unproven <= unproven
     ]
+    return best, *islice(_second_options(decision, best, complete), 1)
 
 
-def _is_better(advice: Advice, fix: Choice, other: Choice) -> bool:
-    def rank(own: Choice) -> tuple[object, ...]:
-        # Nobody is advised to drop protection that they asked for just because that is cheaper.
-        drops = any((point.question, value) in _UNPROTECTED for point, value in own.changes)
-        after = advice_after_choice(advice, own)
-        return (
-            own.is_concession,
-            bool(sites_losing_existing_cluster(advice, after)),
-            flaws_of(after),
-            drops,
-        )
-
-    if fix.is_concession and other.is_concession:
-        return False  # the one that gives up more would always cost less
-    if rank(fix) != rank(other):
-        return rank(fix) < rank(other)
-    return _is_known_to_cost_less(advice, fix, other)
+def _second_options(
+    decision: Refused | Missed, best: Choice, others: Sequence[Choice]
+) -> Iterator[Choice]:
+    """Yield the other fixes, beginning with the one that a customer is likeliest to ask for."""
+    alike = [own for own in others if own.is_concession == best.is_concession and not own.presumes]
+    yield from (own for own in alike if is_known_to_cost_less(own, best, clearly=True))
+    if best.is_concession:
+        yield from (own for own in others if own.presumes)
+    elif isinstance(decision, Missed):
+        yield from (own for own in others if own.is_concession and not own.presumes)
+    yield from others
 
 
-def _is_known_to_cost_less(advice: Advice, fix: Choice, other: Choice) -> bool:
-    """Compare the costs of two fixes. A purchase without a weight is never taken to be free."""
-    first, second = advice_after_choice(advice, fix), advice_after_choice(advice, other)
-    extras = unweighed_purchases(first, fix.changed_answers)
-    other_extras = unweighed_purchases(second, other.changed_answers)
-    if extras < other_extras:
-        return not orders_less(second, first)
-    return extras == other_extras and orders_less(first, second)
+def _fixes_in_large_design(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
+    """Return the first fix that works, and a looser limit, which takes no trial."""
+
+    def candidates() -> Iterator[Choice]:
+        yield from islice(_fixes_from_cures(advice, decision), 1)
+        starts = sorted(untried_ways_out(advice, decision), key=lambda own: own.is_concession)
+        yield from _ways_out(advice, decision, starts[:_MAX_LARGE_STARTS])
+        yield from looser_limits(decision)
+
+    best = next((own for own in _working(advice, decision, candidates()) if not own.presumes), None)
+    if best is None:
+        return ()
+    others = looser_limits(decision) if isinstance(decision, Missed) else ()
+    return best, *(own for own in others if own.changed_answers != best.changed_answers)
 
 
-def _adds_nothing(advice: Advice, fix: Choice, better: Choice) -> bool:
-    """Tell whether a fix includes a better one, or only words the same design differently."""
-    if _includes(fix, better):
-        return True
-    return have_same_blueprint(*(advice_after_choice(advice, own) for own in (fix, better)))
+def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
+    """Yield a fix for each of the best cures of the first rows that have any."""
+    groups = row_groups_to_cure(advice, decision)
+    for place, rows in enumerate(groups):
+        cures = cures_for_row(advice, rows[0])
+        sound = [own for own in cures if not own.presumes]
+        for cure in [own for own in sound if not own.is_concession][:_MAX_CURES] or sound[:1]:
+            yield joined_cures(advice, Remedy(rows, cure), groups[place + 1 :])
+        for cure in [own for own in cures if own.presumes][:1]:
+            yield joined_cures(advice, Remedy(rows, cure), ())
+        if sound:
+            return
 
 
-def _includes(fix: Choice, other: Choice) -> bool:
-    includes = fix.changed_answers.items() >= other.changed_answers.items()
-    return includes and all(step.plain_changes for step in other.remedies)
+def _rival_fixes(advice: Advice, decision: Missed) -> Iterator[Choice]:
+    """Yield other changes of the sites that settle a miss. A larger change may cost less."""
+    groups = row_groups_to_cure(advice, decision)
+    for cure in rival_cures(advice, [rows[0] for rows in groups]):
+        fix = Choice("", remedies=(Remedy(tuple(chain.from_iterable(groups)), cure),))
+        if works_as_it_is(advice, decision, fix):
+            yield fix
+
+
+def _ways_out(
+    advice: Advice, decision: Refused | Missed, starts: Iterable[Choice]
+) -> Iterator[Choice]:
+    return filter(None, (completed_way(advice, decision, start) for start in starts))
 
 
 def platforms_following_from(advice: Advice, fix: Choice) -> list[Cluster]:

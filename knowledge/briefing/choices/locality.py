@@ -18,6 +18,7 @@ from facts.versions.recorded_choices import (
 from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.differences import PENDING
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.decided.architecture import architecture_in
@@ -33,8 +34,6 @@ from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 
 _PLATFORM = "wishes.platform"
-PENDING = "pending"
-"""The id under which a trial holds its proposals, until its choice is taken and recorded."""
 
 
 def with_proposals_held(design: Design, more: Decided) -> Design:
@@ -152,9 +151,8 @@ def sites_losing_existing_cluster(before: Advice, after: Advice) -> set[str]:
     return had.intersection(blueprint_of(after).sites) - have
 
 
-def with_existing_clusters_kept(before: Advice, after: Advice) -> Advice:
-    """Keep each existing cluster that a change makes dispensable, unless that misses more."""
-    losing = sites_losing_existing_cluster(before, after)
+def with_clusters_kept(after: Advice, losing: Collection[str]) -> Advice:
+    """Give some sites the cluster back that a change makes dispensable, unless that misses more."""
     changed = stated_design(after)
     clusters: Decided = {
         ("site", (site.name,)): {_PLATFORM: "host-cluster"}

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 
 from facts.answers import NOT_ASKED
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.choices.denied_parts import answers_without_parts
-from knowledge.briefing.choices.fixes import fixes_as_found, offered_fixes
+from knowledge.briefing.choices.fixes import further_fixes, offered_fixes
 from knowledge.briefing.choices.tried_options import tried_options
 from knowledge.briefing.decision_kinds import Choice, Edit
 from knowledge.estate.assessment.answered_conditions import ADD, ASSUME, CONFIRM, DENY, KEEP_DENIED
@@ -53,19 +54,32 @@ def _find_choices(advice: Advice, decision: kinds.Decision) -> list[Choice]:
     assert isinstance(decision, kinds.Refused | kinds.Missed)
     if decision.is_postponed:
         return [Choice("cure", is_recommended=True), current]
-    first, *others = *_numbered(offered_fixes(advice, decision)), current
-    return [replace(first, is_recommended=True), *others]
+    choices = [*_numbered(offered_fixes(advice, decision)), current]
+    advised = next(choice for choice in choices if not choice.presumes)
+    return [replace(choice, is_recommended=choice is advised) for choice in choices]
 
 
-def unlisted_choices(advice: Advice, decision: kinds.Decision) -> list[Choice]:
-    """Return the fixes that work but are not offered. Release 1.7 may have given out their ids."""
-    if not isinstance(decision, kinds.Refused | kinds.Missed):
-        return []
+def unlisted_choice(advice: Advice, decision: kinds.Decision, choice_id: str) -> Choice | None:
+    """Return the fix for an id that is not offered, but that an earlier release may have given out.
+
+    A concession that is no longer needed becomes today's fix. A cure never becomes a concession.
+    """
+    concedes = {"cure": False, "cure-2": False, "concede": True, "concede-2": True}.get(choice_id)
+    if concedes is None or not isinstance(decision, kinds.Refused | kinds.Missed):
+        return None
     offered = offered_fixes(advice, decision)
-    return [*_numbered([*offered, *fixes_as_found(advice, decision)])][len(offered) :]
+    known = [(own.changed_answers, len(own.cures)) for own in offered]
+    others = (
+        own
+        for own in further_fixes(advice, decision)
+        if (own.changed_answers, len(own.cures)) not in known
+    )
+    alike = (own for own in chain(others, offered) if own.is_concession == concedes)
+    fix = next(chain(alike, offered if concedes else ()), None)
+    return fix and replace(fix, id=choice_id)
 
 
-def _numbered(ways: list[Choice]) -> Iterator[Choice]:
+def _numbered(ways: Sequence[Choice]) -> Iterator[Choice]:
     names = ["concede" if way.is_concession else "cure" for way in ways]
     for place, (name, way) in enumerate(zip(names, ways, strict=True)):
         yield replace(way, id=f"{name}-2" if name in names[:place] else name)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 
 from facts.sections.prices import Kind, Prices
 from knowledge.advice import Advice
@@ -12,11 +11,13 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import (
     advice_before_choice,
     advice_on_changed_design,
+    sites_losing_existing_cluster,
     sites_with_other_platform,
-    with_existing_clusters_kept,
+    with_clusters_kept,
     with_other_platforms_kept,
     with_protection_kept,
 )
+from knowledge.briefing.choices.needed_steps import advice_after_fixes, steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Remedy
 from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
@@ -28,14 +29,14 @@ from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import design_with_changes
-from knowledge.search.cures import cure_for_row, usual_cure_for_row
+from knowledge.search.comparison.protection import sites_giving_up_cluster
+from knowledge.search.fixed_facts import design_with_presumed_facts_as_conditions
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.proposals.variants import stated_design
+from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 from knowledge.search.taking_cures import (
     advice_after_cure,
     advice_after_curing_changes,
-    rows_still_missed,
 )
 
 
@@ -73,60 +74,53 @@ class ChoiceEffect:
     """The estimated change in the cost of the whole order; None if that would say nothing."""
 
 
-def advice_after_choice(advice: Advice, choice: Choice, new_site: str = TRIAL_SITE) -> Advice:
-    """Return the advice once a choice is taken. A site that a cure adds is called ``new_site``."""
+def advice_after_choice(advice: Advice, choice: Choice) -> Advice:
+    """Return the advice once a choice is taken, with the earlier steps that a fix needs."""
 
     def take() -> Advice:
-        after = advice_after_remedies(advice, choice.remedies, new_site)
-        if choice.changes:
-            changed = advice_on_changed_design(
-                after, design_with_changes(stated_design(after), choice.changes)
-            )
-            after = (
-                changed
-                if choice.states_facts
-                else advice_with_owned_changes_as_plans(after, changed)
-            )
+        after = _advice_after_changes(advice, choice)
         if choice.states_facts and choice.is_acceptable:  # the customer has what we would buy
             after = with_protection_kept(advice, after)
-        return with_existing_clusters_kept(advice, with_other_platforms_kept(advice, after))
+        after = with_other_platforms_kept(advice, after)
+        return with_clusters_kept(after, sites_losing_existing_cluster(advice, after))
 
     if choice.withdraws:
-        return advice_after_choice(
-            advice_before_choice(advice, choice.withdraws), replace(choice, withdraws=""), new_site
-        )
+        before = advice_before_choice(advice, choice.withdraws)
+        return advice_after_choice(before, replace(choice, withdraws=""))
     if choice.is_current or not (choice.changes or choice.remedies):
         return advice
-    cured = [_remedy_key(remedy, new_site) for remedy in choice.remedies]
-    return cached_across_keeping(
-        advice, f"choice {choice.changes} {choice.states_facts} {cured}", take
+    if choice.tried:
+        earlier = (step.best_fix for step in steps_needed_by(advice, choice))
+        return advice_after_fixes(advice, [*earlier, choice]) or advice
+    return cached_across_keeping(advice, f"choice {choice.changes} {choice.states_facts}", take)
+
+
+def advice_after_untried_fix(advice: Advice, fix: Choice) -> Advice:
+    """Return the advice after a fix that was found for this very design."""
+    after = _advice_after_changes(advice_after_remedies(advice, fix.remedies), fix)
+    after = with_other_platforms_kept(advice, after)
+    after = with_clusters_kept(after, sites_giving_up_cluster(advice, after))
+    design = design_with_presumed_facts_as_conditions(advice, after)
+    return after if design == after.design else trial_with_proposals(design, after)
+
+
+def _advice_after_changes(advice: Advice, choice: Choice) -> Advice:
+    if not choice.changes:
+        return advice
+    after = advice_on_changed_design(
+        advice, design_with_changes(stated_design(advice), choice.changes)
     )
+    return after if choice.states_facts else advice_with_owned_changes_as_plans(advice, after)
 
 
-def advice_after_remedies(
-    advice: Advice, remedies: Iterable[Remedy], new_site: str = TRIAL_SITE
-) -> Advice:
-    """Return the advice after the steps of a fix."""
+def advice_after_remedies(advice: Advice, remedies: Iterable[Remedy]) -> Advice:
+    """Return the advice after the cures of a fix. Each was found after those before it."""
     for remedy in remedies:
-        take = partial(_with_remedy, advice, remedy, new_site)
-        advice = (
-            cached_across_keeping(advice, f"remedy {_remedy_key(remedy, new_site)}", take) or advice
-        )
+        if (cure := remedy.cure) and (cure.method or cure.one_cluster):
+            advice = advice_after_cure(advice, remedy.rows, cure, TRIAL_SITE)
+        elif cure:
+            advice = advice_after_curing_changes(advice, cure.changes)
     return advice
-
-
-def _remedy_key(remedy: Remedy, new_site: str) -> object:
-    return remedy.plain_changes or ([row.key for row in remedy.rows], new_site, remedy.is_usual)
-
-
-def _with_remedy(advice: Advice, remedy: Remedy, new_site: str) -> Advice | None:
-    """Take one step. A cure that rebuilds is found again, as a new site may have another name."""
-    if remedy.plain_changes:
-        return advice_after_curing_changes(advice, remedy.plain_changes)
-    rows = rows_still_missed(advice, remedy.rows)
-    find = usual_cure_for_row if remedy.is_usual else cure_for_row
-    cure = find(advice, rows[0]) if rows else None
-    return advice_after_cure(advice, rows, cure, new_site) if cure else None
 
 
 def effect_between(before: Advice, after: Advice) -> ChoiceEffect:

@@ -27,6 +27,11 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
         or choice.is_current
         or _is_sound_saving(advice, choice)
     ]
+    if trade.after_plan:
+        later = {choice.id: choice for choice in tried_options(*trade.after_plan)}
+        if any(later[own.id].is_recommended for own in choices if own.id in later):
+            return [_advised_like(own, later.get(own.id, Choice(own.id))) for own in choices]
+        return choices
     usual = next((choice for choice in choices if choice.is_recommended), None)
     if usual is None or not is_small_design(advice):
         return choices
@@ -51,6 +56,16 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
                 for own in choices
             ]
     return choices
+
+
+def _advised_like(choice: Choice, later: Choice) -> Choice:
+    return replace(
+        choice,
+        is_recommended=later.is_recommended,
+        is_acceptable=later.is_acceptable,
+        reason=later.reason,
+        needed_for=later.needed_for,
+    )
 
 
 def _worsens_nothing(before: Advice, after: Advice) -> bool:

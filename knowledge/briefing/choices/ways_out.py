@@ -9,7 +9,7 @@ from itertools import chain, islice
 from facts.releases import WINDOWS_SERVER
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.briefing.choices.declared_changes import declared_changes, sites_of
-from knowledge.briefing.choices.outcomes import advice_after_choice
+from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
 from knowledge.decisions import DECISIONS
@@ -20,11 +20,11 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
 from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
+from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
     is_sound_for_directory,
 )
-from knowledge.search.cures import firm_warnings
 from knowledge.search.trials import (
     MAX_WHOLE_MACHINES,
     MISSED,
@@ -41,7 +41,7 @@ from knowledge.tables.windows_releases import is_supported_and_not_near_end
 _MAX_LIFTS, _MAX_STEPS = 2, 3
 """The most further ways to make one option possible, and trials that complete a way."""
 _RELEASES = ("host_release", "guest_system", "product_release")
-_LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
+LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
 _Edits = tuple[Edit, ...]
 
 
@@ -99,7 +99,7 @@ def _more_ports(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
     """Yield the ports that the cable plan uses, in pairs, for the hosts that have too few."""
     clusters, needed = blueprint_of(advice).clusters, dict[Point, int]()
     for row in (row for remedy in decision.remedies for row in remedy.rows):
-        if row.reason in _LACK_OF_PORTS:
+        if row.reason in LACK_OF_PORTS:
             cluster = clusters[row.cluster]
             point, ports = Point("site", (cluster.site,), "adapters"), len(cluster.host.ports)
             needed[point] = max(ports + ports % 2, needed.get(point, 0))
@@ -110,7 +110,7 @@ def works_as_it_is(advice: Advice, decision: Refused | Missed, way: Choice) -> b
     """Tell whether a way settles a decision, on supported releases and with no row worse."""
     if _on_supported_releases(advice, decision, way.changes) != way.changes:
         return False
-    trial = advice_after_choice(advice, way)
+    trial = advice_after_untried_fix(advice, way)
     left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
     return not (
         left
@@ -124,21 +124,8 @@ def _copies_controllers(advice: Advice, decision: Refused | Missed, trial: Advic
     return not all(is_sound_for_directory(advice, row, trial) for row in rows)
 
 
-def _is_about(decision: Refused | Missed, obstacle: Obstacle) -> bool:
-    return isinstance(decision, Refused) and obstacle.name in _names_in(decision, obstacle.subject)
-
-
 def _names_in(decision: Refused | Missed, subject: str) -> tuple[str, ...]:
     return decision.workloads if subject == "workload" else decision.sites
-
-
-def is_settled_in(trial: Advice, decision: Refused | Missed) -> bool:
-    """Tell whether a changed design has neither the obstacles nor the misses of a decision."""
-    unmet = {requirement_key(row) for row in assessment_of(trial).rows if not row.status.is_met}
-    rows = (row for remedy in decision.remedies for row in remedy.rows)
-    return unmet.isdisjoint(map(requirement_key, rows)) and not any(
-        _is_about(decision, obstacle) for obstacle in obstacles_to_design(trial)
-    )
 
 
 def _obstacles_of(
@@ -146,17 +133,17 @@ def _obstacles_of(
 ) -> list[Obstacle]:
     """Return the obstacles that a decision is about, and those that the design did not have."""
     known = set(obstacles_to_design(advice))
-    return [own for own in obstacles if _is_about(decision, own) or own not in known]
+    return [own for own in obstacles if decision.is_about(own) or own not in known]
 
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
     """Return a way with the further changes that it needs; None if it does not work."""
     in_full = is_tried_in_full(advice, decision)
-    if way.remedies and not in_full:
-        return way  # the search for the cure has tried it on a part of the design
     for _ in range(_MAX_STEPS):
         way = replace(way, changes=_on_supported_releases(advice, decision, way.changes))
-        trial = advice_after_choice(advice, way) if in_full else advice_after(advice, way.changes)
+        trial = (
+            advice_after_untried_fix(advice, way) if in_full else advice_after(advice, way.changes)
+        )
         further: Iterable[_Edits]
         if left := _obstacles_of(advice, decision, root_cause_obstacles(trial)):
             # Searching again for an obstacle that the way itself has raised would take too long.
@@ -164,8 +151,6 @@ def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Ch
             further = _candidates(searched, left[0], left, search=searched is advice)
         elif row := _missed_or_worse_row(advice, decision, trial):
             further = (tuple(more.items()) for more in allowed_candidate_changes(trial, row))
-        elif way.remedies:
-            return way
         elif _copies_controllers(advice, decision, trial):
             break
         else:
@@ -174,7 +159,7 @@ def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Ch
         # A newer guest OS may need a still newer host release.
         fixed = {point for point, _ in way.changes if point.question != "host_release"}
         new = (edits for edits in further if edits and fixed.isdisjoint(dict(edits)))
-        if way.remedies or not (more := next(new, ())):
+        if not (more := next(new, ())):
             break
         way = replace(way, changes=(*way.changes, *more))
     return None
@@ -182,11 +167,11 @@ def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Ch
 
 def _missed_or_worse_row(advice: Advice, decision: Refused | Missed, trial: Advice) -> Row | None:
     is_worse = worse_than(assessment_of(advice).rows, requirement_key)
-    to_cure = {row.key for remedy in decision.remedies for row in remedy.rows}
+    to_cure = {row.key for row in decision.rows_to_cure}
     missed = (row for row in assessment_of(trial).rows if row.status in MISSED)
     lifted = set(obstacles_to_design(advice)).difference(obstacles_to_design(trial))
     refused = {
-        own.name for own in lifted if own.subject == "workload" and not _is_about(decision, own)
+        own.name for own in lifted if own.subject == "workload" and not decision.is_about(own)
     }
 
     def counts(row: Row) -> bool:

@@ -14,7 +14,7 @@ from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.methods.designs import chosen_method, is_guest_level_method
+from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
 from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import trial_with_proposals
 
@@ -235,3 +235,18 @@ def _update_named_entities(
     entities: Sequence[Entity], names: Collection[str], update: Callable[[Entity], Entity]
 ) -> tuple[Entity, ...]:
     return tuple(update(entity) if entity.name in names else entity for entity in entities)
+
+
+def sites_giving_up_cluster(before: Advice, after: Advice) -> set[str]:
+    """Return the sites that lose a host cluster which exists, or on which some VM relies."""
+    old, new = blueprint_of(before), blueprint_of(after)
+    needed = {own.site for own in old.clusters.values() if own.existing and own.clustered}
+    needed.update(
+        now.site
+        for name, now in later_workload_by_earlier_name(old, new).items()
+        if chosen_method(old.workloads[name], Event.HOST) == HOST_CLUSTER
+        if not is_guest_level_method(chosen_method(now, Event.HOST))
+    )
+    return needed.intersection(new.sites) - {
+        own.site for own in new.clusters.values() if own.clustered
+    }

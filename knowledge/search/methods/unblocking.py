@@ -32,6 +32,7 @@ from knowledge.search.changes import (
     choices_fitting_other_answers,
     design_with_changes,
 )
+from knowledge.search.fixed_facts import facts_presumed
 from knowledge.search.methods.designs import HOST_CLUSTER, STRETCHED
 from knowledge.search.methods.rows import Method, Need
 from knowledge.search.methods.table import OFFERED, MethodTable
@@ -216,7 +217,14 @@ def _limit_that_makes_method_viable(table: MethodTable, row: Method) -> int | No
 def _find_ways_out(table: MethodTable, row: Method) -> Iterator[WayOut]:
     def try_changes(*changes: Change) -> WayOut | None:
         after = table.row_after_changes(row, changes)
-        return WayOut(changes, after) if after.can_replace_chosen else None
+        if not after.can_replace_chosen:
+            return None
+        # A trial takes the application to suit the method, and the change would get the credit.
+        presumed = facts_presumed(table.trial_base_advice, after.advice)
+        is_invented = row.id != "guest-cluster" and any(
+            at.entity == "workload" for at, _ in presumed
+        )
+        return None if is_invented else WayOut(changes, after)
 
     if BY_EDITION in row.vendor_support.conditions:
         standard = (Point("workload", (table.name,), "sql_edition"), "standard")

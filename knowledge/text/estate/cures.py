@@ -202,7 +202,7 @@ def _cure_instruction_sentence(
 ) -> str:
     clusters = blueprint_of(advice).clusters.values()
     stretched = {cluster.site for cluster in clusters if cluster.stretched}
-    changes = cure.changes[:-1] if cure.relaxes else cure.changes
+    changes = [own for own in cure.changes if own not in cure.relaxed_limits]
     actions = [join_sites_instruction(cure.one_cluster, language)] if cure.one_cluster else []
     if cure.method:
         actions += instructions_for_changed_answers(
@@ -217,6 +217,8 @@ def _cure_instruction_sentence(
     actions += instructions_for_changed_answers(
         changes, workload, language, stretched, naming, workloads=blueprint_of(advice).workloads
     )
+    if not actions:
+        return ""
     text = join_actions(actions, "and", language)
     if any(answer.question == ROLE_WISH and value != "none" for answer, value in changes):
         return phrase("assessment.cure.clustered-role", language, actions=text)

@@ -15,7 +15,6 @@ from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.fixes import platforms_following_from
-from knowledge.briefing.choices.joined_cures import steps_with_their_start
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.load import unordered_backup_bandwidths
@@ -405,12 +404,12 @@ def _cures_text(
     words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice, *, is_assessed: bool
 ) -> str:
     """Return the cures of a choice. Unless its effect is assessed, they say what the search saw."""
-    advice, language = words.advice, words.language
+    language = words.language
     assert isinstance(decision, kinds.Refused | kinds.Missed)
     concerned = {row.workload for remedy in decision.remedies for row in remedy.rows} - {""}
     texts: list[str] = []
     cures: dict[str, list[Row]] = {}
-    for remedy, before in steps_with_their_start(advice, choice.remedies):
+    for remedy, before in ((own, choice.trial.before) for own in choice.remedies):
         text = fix_step_text(before, remedy, language, words.name_subjects, is_assessed=is_assessed)
         if remedy.plain_changes:  # these name their own subjects
             texts.append(text)

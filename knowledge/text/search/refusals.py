@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from knowledge.advice import Advice, DecisionTaken, Option, Reason
-from knowledge.briefing.choices.budget import search_budget
+from knowledge.briefing.decisions import is_refusal_postponed
 from knowledge.briefing.emphasis.options import (
     is_unsupported_only_by_assumption,
     objection_left_after_way_out,
@@ -163,7 +163,7 @@ def _refusal_for_decision(
 def _objection_if_it_could_be_built(
     advice: Advice, decision: DecisionTaken, option: str
 ) -> Reason | None:
-    if not option or (decision.subject, decision.name) not in search_budget(advice).subjects:
+    if not option or is_refusal_postponed(advice, decision.subject, decision.name):
         return None
     return objection_left_after_way_out(advice, decision, *search_way_out(advice, decision, option))
 

@@ -23,7 +23,7 @@ from knowledge.tables.cluster_software import deployments_to_consider
 DEPLOYMENT = "deployment"
 BALANCERS = ("guest-nlb", "load-balancer")
 _RANKS = ("recommended", "supported", product_support.SILENT, "unknown", "discouraged")
-_OF_ANY_APPLICATION: Mapping[str, Mapping[str, Value]] = {
+IMPLIED_BY_METHOD: Mapping[str, Mapping[str, Value]] = {
     "application": {DEPLOYMENT: "vendor"},
     "guest-cluster": {"cluster_aware": "generic"},
     **{method: {"stateful": "no"} for method in BALANCERS},
@@ -149,7 +149,7 @@ def _answers_implied_by_preferences(design: Design, workload: Entity) -> Mapping
     copy = overrides.get("second_copy", answers.get("wishes.second_copy"))
     own_copy = layer == "none" and copy == "application"
     if answers.get("product") == "other":
-        return _OF_ANY_APPLICATION.get("application" if own_copy else layer, {})
+        return IMPLIED_BY_METHOD.get("application" if own_copy else layer, {})
     if own_copy:
         return _answers_for_own_replication(design, workload)
     if layer in ("none", "nothing"):

@@ -1,0 +1,131 @@
+"""Puts the fixes of one decision in the order in which a consultant would offer them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import IntEnum
+from math import log1p
+from typing import NamedTuple
+
+from knowledge.briefing.decision_kinds import Choice
+from knowledge.search.changes import answer_at
+from knowledge.search.comparison.protection import lost_protection, sites_giving_up_cluster
+from knowledge.search.cure_trials import is_recovery_target
+from knowledge.search.fix_ranking import flaws_of, order_cost, unweighed_purchases
+from knowledge.search.proposals.as_built import have_same_blueprint
+
+_LAYERS = ("wishes.guest_layer", "wishes.host_layer", "wishes.second_copy")
+_UNPROTECTED = {("deployment", "standalone"), *((layer, "nothing") for layer in _LAYERS)}
+_OF_METHOD = (*_LAYERS, "deployment", "offsite.azure", "offsite.backup", "second_copy.site")
+_OF_PLATFORM = ("shared_storage.", "wishes.host_storage", "witness.two_places")
+
+
+class Departure(IntEnum):
+    """How much of the design a fix replaces."""
+
+    PART = 0
+    METHOD = 1
+    PLATFORM = 2
+    SITES = 3
+
+
+class _Rank(NamedTuple):
+    """What counts against a fix before its cost does, the gravest first."""
+
+    presumes_a_fact: bool
+    is_concession: bool
+    gives_up_cluster: bool
+    gives_up_event: bool
+    unsettled: int
+    relaxed_by: float
+    missed_unproven_and_ending: tuple[int, int, int]
+    drops_specified_protection: bool
+    loses_protection: bool
+    discouraged: int
+    departure: Departure
+
+
+def _rank_of(fix: Choice) -> _Rank:
+    before, after, changed = fix.trial.before, fix.trial.after, fix.changed_answers
+    flaws = flaws_of(after)
+    conceded = [at for at in changed if at.question_definition.change == "requirement"]
+    limits = [
+        (answer_at(after, at).value, answer_at(before, at).value)
+        for at in conceded
+        if at in fix.trial.difference.answers
+    ]
+    return _Rank(
+        presumes_a_fact=bool(fix.presumes),
+        is_concession=fix.is_concession,
+        gives_up_cluster=bool(sites_giving_up_cluster(before, after)),
+        gives_up_event=fix.is_concession and not any(map(is_recovery_target, conceded)),
+        unsettled=-len(fix.trial.settled),
+        relaxed_by=round(
+            sum(
+                log1p(now) - log1p(was)
+                for now, was in limits
+                if isinstance(now, int) and isinstance(was, int)
+            ),
+            3,
+        ),
+        missed_unproven_and_ending=(flaws.missed, flaws.unproven, flaws.ending_releases),
+        drops_specified_protection=any(
+            (at.question, own) in _UNPROTECTED for at, own in fix.changes
+        ),
+        loses_protection=bool(lost_protection(before, after)),
+        discouraged=flaws.discouraged,
+        departure=_departure_of(fix),
+    )
+
+
+def _departure_of(fix: Choice) -> Departure:
+    questions = [point.question for point in fix.changed_answers]
+    if any(cure.one_cluster for cure in fix.cures):
+        return Departure.SITES
+    if any(question.startswith(_OF_PLATFORM) for question in questions):
+        return Departure.PLATFORM
+    is_method = any(cure.method for cure in fix.cures) or any(
+        own in _OF_METHOD for own in questions
+    )
+    return Departure.METHOD if is_method else Departure.PART
+
+
+def best_fix_first(fixes: Sequence[Choice]) -> list[Choice]:
+    """Rank tried fixes, without those that add nothing to a better one. Ties keep their order."""
+    if len(fixes) < 2:
+        return list(fixes)
+    ranked: list[tuple[_Rank, Choice]] = []
+    for fix in fixes:
+        rank = _rank_of(fix)
+        beaten = (
+            place
+            for place, (other_rank, other) in enumerate(ranked)
+            if rank < other_rank or (rank == other_rank and is_known_to_cost_less(fix, other))
+        )
+        ranked.insert(next(beaten, len(ranked)), (rank, fix))
+    return [
+        fix
+        for place, (_, fix) in enumerate(ranked)
+        if not any(_adds_nothing(fix, better) for _, better in ranked[:place])
+    ]
+
+
+def is_known_to_cost_less(fix: Choice, other: Choice, *, clearly: bool = False) -> bool:
+    """Compare the costs of two fixes. A purchase without a weight is never taken to be free."""
+    first, second = fix.trial.after, other.trial.after
+    extras = unweighed_purchases(first, fix.changed_answers)
+    other_extras = unweighed_purchases(second, other.changed_answers)
+    if extras < other_extras:
+        return not order_cost(second, first).is_lower
+    cost = order_cost(first, second)
+    return extras == other_extras and (cost.sign < 0 if clearly else cost.is_lower)
+
+
+def _adds_nothing(fix: Choice, better: Choice) -> bool:
+    """Tell whether a fix includes a better one, or only words the same design differently."""
+    includes = fix.changed_answers.items() >= better.changed_answers.items()
+    if includes and not any(cure.method or cure.one_cluster for cure in better.cures):
+        return True
+    return fix.is_concession == better.is_concession and have_same_blueprint(
+        fix.trial.after, better.trial.after
+    )

@@ -1,0 +1,77 @@
+"""Takes fixes out of the order of the plan, and finds the earlier steps that one of them needs."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Sequence
+
+from facts.design import Design
+from knowledge.advice import Advice
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import TIMES, Row
+from knowledge.reasoning.explain.obstacles import obstacles_to_design
+from knowledge.search.proposals.variants import stated_design, trial_with_proposals
+from knowledge.search.trials import MISSED, worse_than
+from knowledge.search.weakening import requirement_key
+
+
+def problem_key(row: Row) -> Hashable:
+    """Return what identifies a miss after any fix. A recovery may then rely on another cluster."""
+    return requirement_key(row) if row.workload and row.measure in TIMES else row.key
+
+
+def problems_of(advice: Advice) -> frozenset[Hashable]:
+    """Return the obstacles of a design and the keys of its misses."""
+
+    def collect() -> frozenset[Hashable]:
+        missed = (row for row in assessment_of(advice).rows if row.status in MISSED)
+        keys = (problem_key(row) for row in missed if not row.is_refusal)
+        return frozenset((*keys, *obstacles_to_design(advice)))
+
+    return advice.once("problems", collect)
+
+
+def problems_raised(advice: Advice, decision: Refused | Missed) -> frozenset[Hashable]:
+    """Return the problems that the fix of a decision has to remove."""
+    obstacles = (own for own in obstacles_to_design(advice) if decision.is_about(own))
+    return frozenset((*map(problem_key, decision.rows_to_cure), *obstacles))
+
+
+def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None:
+    """Return the advice after some tried fixes; None if one lacks what another would have added."""
+    start = stated_design(advice)
+    design: Design | None = start
+    for fix in fixes:
+        design = design and fix.trial.difference.applied_to(design)
+        if design == stated_design(fix.trial.after):  # it is known, even if the judge forgot it
+            advice, start = fix.trial.after, stated_design(fix.trial.after)
+    return design and (advice if design == start else trial_with_proposals(design, advice))
+
+
+def settles_as_tried(fix: Choice, before: Advice, after: Advice | None) -> bool:
+    """Tell whether a fix does elsewhere what it did in its trial, with nothing else made worse."""
+    if after is None or fix.trial.settled & problems_of(after):
+        return False
+    is_worse = worse_than(
+        (*assessment_of(before).rows, *assessment_of(fix.trial.after).rows), requirement_key
+    )
+    return not any(map(is_worse, assessment_of(after).rows))
+
+
+def steps_needed_by(advice: Advice, fix: Choice) -> Sequence[Refused | Missed]:
+    """Return the earlier steps of the plan without which a fix does not work."""
+
+    def suffice(steps: Iterable[Refused | Missed]) -> bool:
+        after = advice_after_fixes(advice, [*(step.best_fix for step in steps), fix])
+        return settles_as_tried(fix, advice, after)
+
+    needed = list(fix.earlier_steps)
+    if not needed or suffice(()):
+        return ()
+    # Most fixes need only room, which the first steps make.
+    counts = (count for count in range(1, len(needed)) if suffice(needed[:count]))
+    needed = needed[: next(counts, len(needed))]
+    for step in reversed(needed[:-1]):
+        if suffice(fewer := [other for other in needed if other is not step]):
+            needed = fewer
+    return needed

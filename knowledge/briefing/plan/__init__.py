@@ -1,0 +1,1 @@
+"""The one plan of a design with faults."""

@@ -1,0 +1,286 @@
+"""Groups the refusals and misses of a design by their causes. That takes no search."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence, Set
+from dataclasses import replace
+from enum import IntEnum
+from functools import partial
+from math import ceil, inf
+
+from knowledge.advice import Advice
+from knowledge.briefing.choices.needed_steps import problem_key
+from knowledge.briefing.choices.refused_subjects import (
+    Barred,
+    refused_options_by_subject,
+    site_by_workload_refused_for_no_cluster,
+)
+from knowledge.briefing.choices.ways_out import LACK_OF_PORTS
+from knowledge.briefing.decision_kinds import Missed, Refused, Remedy
+from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.outcomes.misses import (
+    is_explained_only_by_reason,
+    missed_rows_grouped_by_cure,
+    unmet_rows_without_redundant_ones,
+)
+from knowledge.briefing.outcomes.recoveries import round_up_duration
+from knowledge.estate.assessment.causes import LACK_OF_ROOM, Cause
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
+from knowledge.estate.assessment.risks import risk_kinds_restated_by_rows, risks_of
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.explain.obstacles import obstacles_to_design
+from knowledge.search.candidate_changes import blamed_workload, is_shortage
+from knowledge.search.changes import places_in_design
+from knowledge.search.comparison.names import Who
+from knowledge.search.cures import refusal_postpones_cure_in_large_design
+
+_CLOSEST = "best-reachable"
+"""The finding that says what is built in place of something refused."""
+
+
+class _Stage(IntEnum):
+    """The order of the work: what cannot run at all, then room, then the ways to recover."""
+
+    BLOCKED_SITE = 0
+    BLOCKED_SYSTEM = 1
+    SHORTAGE = 2
+    METHOD = 3
+
+
+def causes_of(advice: Advice, *, without: Set[Hashable] = frozenset()) -> list[Refused | Missed]:
+    """Return the causes in the order in which to fix them, apart from some problems."""
+    refused = {(own.subject, own.name) for own in obstacles_to_design(advice) if own not in without}
+    barred = {who: own for who, own in refused_options_by_subject(advice).items() if who in refused}
+    sites = site_by_workload_refused_for_no_cluster(advice)
+    of_refusals: dict[Barred, list[Remedy]] = {}
+    others: list[tuple[Row, ...]] = []
+    for group in advice.once("missed row groups", lambda: [*_missed_row_groups(advice)]):
+        by_refusal = group_by_key(
+            (
+                barred.get(("site", _refused_site_causing_miss(row, sites)))
+                or _refusal_causing_miss(row, barred),
+                row,
+            )
+            for row in group
+            if problem_key(row) not in without
+        )
+        for refusal, rows in by_refusal.items():
+            if refusal:
+                of_refusals.setdefault(refusal, []).append(Remedy(tuple(rows), None))
+            else:
+                others.append(tuple(rows))
+    causes: list[Refused | Missed] = [
+        _refused_decision(refusal, names, of_refusals.get(refusal, []))
+        for refusal, names in group_by_key((what, name) for name, what in barred.items()).items()
+    ]
+    blueprint, places = assessment_of(advice).blueprint, places_in_design(advice.design)
+    causes += (missed_decision(advice, own) for own in _remedies_by_cause(blueprint, others))
+    return sorted(causes, key=partial(_place_in_plan, blueprint, places))
+
+
+def _remedies_by_cause(
+    blueprint: Blueprint, groups: Sequence[tuple[Row, ...]]
+) -> Iterator[list[Remedy]]:
+    shortages = [rows[0] for rows in groups if not rows[0].workload and is_shortage(rows[0])]
+    behind = {row: _shortage_behind(blueprint, row, shortages) for rows in groups for row in rows}
+    targets = group_by_key(
+        ((row.workload, row.event), (row.measure, row.required))
+        for row, shortage in behind.items()
+        if row.measure in TIMES and not shortage
+    )
+
+    def cause_of(row: Row) -> Hashable:
+        if not row.workload:
+            place = row.link or (row.cluster and blueprint.clusters[row.cluster].site)
+            return place, row.measure, (row.status.is_known and is_shortage(row)) or row.reason
+        if row.measure not in TIMES or row.event is Event.CORRUPTION or not row.status.is_known:
+            return row.event, row.measure, row.reason
+        workload = blueprint.workloads[row.workload]
+        return row.event, frozenset(targets[row.workload, row.event]), workload.product
+
+    remedies = (
+        (cause, Remedy(tuple(alike), None, cured_along=bool(behind[alike[0]])))
+        for rows in groups
+        for cause, alike in group_by_key(
+            (cause_of(behind[row] or row), row) for row in rows
+        ).items()
+    )
+    for own in group_by_key(remedies).values():
+        yield sorted(own, key=lambda remedy: remedy.cured_along)
+
+
+def _shortage_behind(blueprint: Blueprint, row: Row, shortages: Sequence[Row]) -> Row | None:
+    """Return the lack of memory, space or bandwidth from which a system's miss follows."""
+    if not (row.workload and is_shortage(row)):
+        return None
+    causes = {step.cause for step in row.chain}
+    measures = (Measure.MEMORY, Measure.DISK) if causes & LACK_OF_ROOM else (Measure.BANDWIDTH,)
+    clusters = {vm.cluster for vm in blueprint.workloads[blamed_workload(row)].machines}
+    return min(
+        (own for own in shortages if own.cluster in clusters and own.measure in measures),
+        key=lambda own: (own.event is not row.event, measures.index(own.measure)),
+        default=None,
+    )
+
+
+def _place_in_plan(
+    blueprint: Blueprint, places: Mapping[Who, int], cause: Refused | Missed
+) -> tuple[int, ...]:
+    """Order by stage and event. Providers come before their dependants, and names never count."""
+    rows = cause.rows_to_cure
+    if isinstance(cause, Refused) and not cause.is_for_missed_target:
+        stage = _Stage.BLOCKED_SITE if cause.sites else _Stage.BLOCKED_SYSTEM
+        rows = []
+    elif rows and rows[0].measure is Measure.SUPPORT and rows[0].reason not in LACK_OF_PORTS:
+        stage = _Stage.BLOCKED_SYSTEM if rows[0].workload else _Stage.BLOCKED_SITE
+    else:
+        stage = _Stage.SHORTAGE if rows and not rows[0].workload else _Stage.METHOD
+    names = [name for name in cause.workloads if name in blueprint.workloads]
+    subjects = [("site", name) for name in cause.sites] or [("workload", name) for name in names]
+    return (
+        stage,
+        list(Measure).index(rows[0].measure) if stage is _Stage.SHORTAGE else 0,
+        min((list(Event).index(row.event) for row in rows), default=-1),
+        any(blamed_workload(row) != row.workload for row in rows),
+        0 if cause.sites else -sum(len(blueprint.workloads[name].machines) for name in names),
+        min((places.get(who, 0) for who in subjects), default=0),
+    )
+
+
+def with_remedies(
+    advice: Advice, cause: Refused | Missed, remedies: Sequence[Remedy]
+) -> Refused | Missed:
+    """Return the decision on a cause with other rows, and with the id that follows from them."""
+    if isinstance(cause, Refused):
+        facts = (*cause.names, *cause.obstacles, *_facts_of_missed_rows(remedies))
+        return replace(cause, remedies=tuple(remedies), facts=facts)
+    return replace(
+        missed_decision(advice, remedies),
+        fixes=cause.fixes,
+        raised_in=cause.raised_in,
+        is_postponed=cause.is_postponed,
+    )
+
+
+def _refused_site_causing_miss(row: Row, sites: Mapping[str, str]) -> str:
+    """Return the site whose refused cluster makes a row miss; empty for any other row."""
+    is_local = row.measure in TIMES and row.event not in (Event.SITE, Event.CORRUPTION)
+    return sites.get(row.workload, "") if is_local else ""
+
+
+def _refusal_causing_miss(row: Row, barred: Mapping[Who, Barred]) -> Barred | None:
+    """Return what is refused to a workload, if no method is acceptable for the row's event."""
+    refusal = barred.get(("workload", row.workload), frozenset())
+    topic = "second_copy" if row.event is Event.SITE else "pair"
+    return refusal if row.measure in TIMES and (topic, "") in refusal else None
+
+
+def _refused_decision(
+    refusal: Barred, subjects: Sequence[Who], remedies: Sequence[Remedy]
+) -> Refused:
+    findings = frozenset({_CLOSEST, *(option for topic, option in refusal if not topic)})
+    names = [name for _, name in subjects]
+    return Refused(
+        names=tuple(names),
+        remedies=tuple(remedies),
+        obstacles=tuple(sorted(refusal)),
+        topic="refused",
+        facts=(*names, *sorted(refusal), *_facts_of_missed_rows(remedies)),
+        sites=tuple(name for kind, name in subjects if kind == "site"),
+        workloads=tuple(name for kind, name in subjects if kind == "workload"),
+        findings=findings,
+    )
+
+
+def _missed_row_groups(advice: Advice) -> Iterator[tuple[Row, ...]]:
+    misses = unmet_rows_without_redundant_ones(assessment_of(advice))
+    # A refusal and a denied condition have decisions of their own.
+    curable = {row for row in misses if not row.is_refusal and row.reason != Cause.CONDITION_DENIED}
+    for group in missed_rows_grouped_by_cure(assessment_of(advice)):
+        rows = tuple(
+            row
+            for row in group
+            if row in curable and not refusal_postpones_cure_in_large_design(advice, row)
+        )
+        if rows:
+            yield rows
+    for row in misses:
+        if row.status is Status.UNKNOWN and (
+            row.doubted_import_field or row.is_unknown_despite_all_answers
+        ):
+            yield (row,)
+
+
+def missed_requirements_key(cause: Refused | Missed) -> Hashable:
+    """Return a key that is equal for systems that miss the same targets, whatever they run."""
+    rows = cause.rows_to_cure
+    if isinstance(cause, Refused) or not all(row.workload and row.measure in TIMES for row in rows):
+        return cause.id
+    return frozenset((row.event, row.measure, row.required) for row in rows)
+
+
+def missed_decision(advice: Advice, remedies: Sequence[Remedy]) -> Missed:
+    """Return the decision on some missed rows."""
+    rows = [row for remedy in remedies for row in remedy.rows]
+    causes = [remedy for remedy in remedies if not remedy.cured_along]
+    short_in_normal_operation = {
+        (row.cluster, row.measure)
+        for own in causes
+        for row in own.rows
+        if row.event is Event.NORMAL
+    }
+
+    def follows_from_normal_shortage(row: Row) -> bool:
+        return (
+            row.event is not Event.NORMAL
+            and (row.cluster, row.measure) in short_in_normal_operation
+        )
+
+    # A step of the plan may have added the cluster or the workload of a row.
+    clusters, workloads = blueprint_of(advice).clusters, blueprint_of(advice).workloads
+    rows = [
+        row
+        for row in rows
+        if row.cluster in ("", *clusters) and (not row.workload or row.workload in workloads)
+    ]
+    sites = (clusters[row.cluster].site for row in rows if row.cluster and not row.workload)
+    findings = risk_kinds_restated_by_rows(advice, rows)
+    risks = (risk for risk in risks_of(advice) if risk.kind in findings)
+    return Missed(
+        remedies=tuple(remedies),
+        named=tuple(own for own in causes if not follows_from_normal_shortage(own.rows[0])),
+        topic="missed",
+        facts=tuple(_facts_of_missed_rows(remedies)),
+        sites=tuple(dict.fromkeys(sites)),
+        workloads=tuple(dict.fromkeys(row.workload for row in rows if row.workload)),
+        findings=findings,
+        fault=next(risks)
+        if len(findings) == 1 and all(map(is_explained_only_by_reason, rows))
+        else None,
+    )
+
+
+def _facts_of_missed_rows(remedies: Sequence[Remedy]) -> list[object]:
+    return [facts_of_missed_row(row) for remedy in remedies for row in remedy.rows]
+
+
+def facts_of_missed_row(row: Row) -> object:
+    """Return who misses which requirement, and by how much."""
+    worst = None
+    if row.achieved and row.achieved[1] != inf:
+        worst = (
+            round_up_duration(row.achieved[1]) if row.measure in TIMES else ceil(row.achieved[1])
+        )
+    concerned = row.workload or row.link or row.cluster, sorted(row.machines)
+    return (
+        concerned,
+        row.event,
+        row.lost_sites,
+        row.measure,
+        row.status,
+        row.reason,
+        row.required,
+        worst,
+    )

@@ -1,0 +1,238 @@
+"""Finds the rows for which release 1.7 or 1.8 gave out the id of a miss or a refusal.
+
+Such an id is a checksum of the rows that one fix cured. The fixes have changed since, so likely
+sets of rows are tried against the checksum. A set is an integer with one bit for each fact.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from functools import reduce
+from hashlib import sha256
+from itertools import chain, islice
+from operator import getitem, or_
+
+from facts.sections.own_words import topic_of_id
+from knowledge.advice import Advice
+from knowledge.briefing.decision_kinds import CURED_TOPICS, Missed, Refused, Remedy
+from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.causes import (
+    causes_of,
+    facts_of_missed_row,
+    missed_decision,
+    with_remedies,
+)
+from knowledge.estate.assessment.causes import LACK_OF_ROOM
+from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.planning.build import blueprint_of
+
+_MAX_SETS = 2**17
+"""The checksum has 32 bits, so a wrong set matches in at most one of 32,768 searches."""
+_MAX_HASHED_BYTES = 130_000_000
+_MAX_COMBINATIONS = 1_000_000
+_MAX_ROWS_FOR_ALL_SETS = 16
+_LIKELY_BEFORE_ALL_SETS = 2**10
+_TIGHT_RTO = {Event.HOST: 300, Event.SITE: 900}
+"""The targets, in seconds, that those releases seldom reached by ending a shortage alone."""
+_COST_BY_KIND = {
+    "all": 1,
+    "tight target": 1,
+    "cause": 2,
+    "room": 2,
+    "link": 2,
+    "processors": 2,
+    "copies": 3,
+    "reason": 3,
+    "product": 3,
+    "target": 3,
+    "row": 3,
+    "similar": 4,
+    "cause in cluster": 4,
+    "event": 5,
+    "cluster": 5,
+    "workload": 5,
+}
+"""The more often a kind of class explains a decision of those releases, the less it costs."""
+
+
+def decision_behind_id(
+    advice: Advice, decision_id: str, listed: Sequence[Refused | Missed] = ()
+) -> Refused | Missed | None:
+    """Return the decision on exactly the faults that an id stood for; None if they have changed."""
+    if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
+        return None
+    causes = causes_of(advice)
+    groups = [own.rows for cause in causes if isinstance(cause, Missed) for own in cause.remedies]
+    facts_by_row = {row: facts_of_missed_row(row) for rows in groups for row in rows}
+    refusals = [cause for cause in causes if isinstance(cause, Refused)]
+    if unchanged := next((own for own in refusals if own.id == decision_id), None):
+        return unchanged
+    for refusal in refusals if topic == "refused" else [None]:
+        found = rows_behind_id(
+            decision_id,
+            facts_by_row,
+            fixed_facts=refusal.facts if refusal else (),
+            known_groups=[own.rows for own in (*listed, *causes)],
+            blueprint=blueprint_of(advice),
+        )
+        if covered := set(found or ()):
+            parts = (tuple(row for row in rows if row in covered) for rows in groups)
+            remedies = [Remedy(rows, None) for rows in parts if rows]
+            if refusal is None:
+                return missed_decision(advice, remedies)
+            return with_remedies(advice, refusal, [*refusal.remedies, *remedies])
+    return None
+
+
+def rows_behind_id(
+    decision_id: str,
+    facts_by_row: Mapping[Row, object],
+    *,
+    fixed_facts: Sequence[object] = (),
+    known_groups: Iterable[Collection[Row]] = (),
+    blueprint: Blueprint,
+) -> tuple[Row, ...] | None:
+    """Return the rows whose facts, with the ``fixed_facts``, give an id; None if none are found.
+
+    Every set of up to 16 rows is tried, and of more rows only the likely sets. ``known_groups``
+    are tried first. Rows with equal facts are returned together, since no id tells them apart.
+    """
+    fixed = {json.dumps(fact) for fact in fixed_facts}
+    line_by_row = {row: json.dumps(fact) for row, fact in facts_by_row.items()}
+    lines = sorted({*fixed, *line_by_row.values()})
+    bit_by_line = {line: 1 << place for place, line in enumerate(lines)}
+    bits = {row: bit_by_line[line] for row, line in line_by_row.items() if line not in fixed}
+    always = _union(bit_by_line[line] for line in fixed)
+    hints = [_union(bits.get(row, 0) for row in group) for group in known_groups]
+    sets = _likely_sets(_cost_by_class(bits, blueprint))
+    max_bytes = _MAX_HASHED_BYTES
+    if len(bits) <= _MAX_ROWS_FOR_ALL_SETS:
+        sets = chain(islice(sets, _LIKELY_BEFORE_ALL_SETS), _subsets(_union(bits.values())))
+        max_bytes *= 4  # enough for all sets, also beside the rows of a refusal
+    found = _first_match(
+        decision_id, lines, (always | own for own in chain(hints, sets)), max_bytes
+    )
+    return None if found is None else tuple(row for row, bit in bits.items() if bit & found)
+
+
+def _union(sets: Iterable[int]) -> int:
+    return reduce(or_, sets, 0)
+
+
+class _JoinedLines(dict[int, bytes]):
+    """The text that each byte of a set selects from eight lines, joined when first needed."""
+
+    def __init__(self, lines: Sequence[str]) -> None:
+        self._lines = [f"\n{line}".encode("ascii") for line in lines]
+
+    def __missing__(self, byte: int) -> bytes:
+        self[byte] = b"".join(line for place, line in enumerate(self._lines) if byte >> place & 1)
+        return self[byte]
+
+
+def _first_match(
+    decision_id: str, lines: Sequence[str], sets: Iterable[int], max_bytes: int
+) -> int | None:
+    """Return the first set with the id. ``id_from_topic_and_facts`` is too slow for so many."""
+    checksum, hashed = decision_id.rpartition("-")[2], 0
+    parts = [_JoinedLines(lines[start : start + 8]) for start in range(0, len(lines), 8)]
+    for own in islice(sets, _MAX_SETS):
+        text = b"".join(map(getitem, parts, own.to_bytes(len(parts), "little")))
+        if sha256(text[1:]).hexdigest()[:8] == checksum:
+            return own
+        hashed += len(text) + 8 * len(lines)  # skipping a line takes time too
+        if hashed > max_bytes:
+            break
+    return None
+
+
+def _likely_sets(costs: Mapping[int, int]) -> Iterator[int]:
+    """Yield the sets that adding and removing classes gives, each once and the cheapest first."""
+    yield 0
+    seen, by_cost, combined = {0}, [[0]], 0
+    highest = max(costs.values(), default=1)
+    while any(by_cost[-highest:]):
+        level: list[int] = []
+        for members, cost in costs.items():
+            cheaper = by_cost[-cost] if cost <= len(by_cost) else []
+            new = [own for other in cheaper if (own := other ^ members) not in seen]
+            yield from new
+            seen.update(new)
+            level += new
+            combined += len(cheaper)
+            if combined > _MAX_COMBINATIONS:
+                return
+        by_cost.append(level)
+
+
+def _subsets(whole: int) -> Iterator[int]:
+    own = whole
+    while own:
+        yield own
+        own = (own - 1) & whole
+
+
+def _cost_by_class(bits: Mapping[Row, int], blueprint: Blueprint) -> dict[int, int]:
+    """Return the sets of rows that a fix tends to cure, or to leave, together."""
+    homes = {workload.cluster for workload in blueprint.workloads.values()}
+    groups = group_by_key(
+        (key, bit) for row, bit in bits.items() for key in _class_keys(row, blueprint, homes)
+    )
+    classes = [(kind, _union(members)) for (kind, _), members in groups.items()]
+    classes += _classes_up_to_each_target(bits)
+    counts = Counter(kind for kind, _ in classes)
+    costs: dict[int, int] = {}
+    for kind, members in classes:
+        # One class among many of its kind is less likely.
+        cost = _COST_BY_KIND[kind] + counts[kind].bit_length() - 1
+        costs[members] = min(cost, costs.get(members, cost))
+    return costs
+
+
+def _class_keys(
+    row: Row, blueprint: Blueprint, homes: Collection[str]
+) -> Iterator[tuple[str, Hashable]]:
+    """Yield the kind and key of each class of a row. Workloads normally run in the ``homes``."""
+    cause = row.event, row.measure, row.reason
+    yield "all", None
+    yield "cause", cause
+    yield "reason", row.reason
+    yield "event", row.event
+    yield "cluster", row.cluster
+    yield "cause in cluster", (cause, row.cluster)
+    yield "row", row
+    if row.measure is Measure.MEMORY or row.reason in LACK_OF_ROOM:
+        yield "room", Event.SITE if row.event is Event.SITE else row.cluster
+    if row.measure is Measure.DISK and row.cluster not in homes:
+        yield "room", Event.SITE
+    if row.measure is Measure.PROCESSORS:
+        yield "processors", None
+    if row.link:
+        yield "link", None
+    if workload := blueprint.workloads.get(row.workload):
+        build = workload.product, workload.edition, workload.deployment, len(workload.machines)
+        yield "workload", workload.name
+        yield "product", (cause, workload.product)
+        yield "similar", (cause, row.required, row.achieved, build)
+        if workload.stateful and (row.event, row.measure) == (Event.SITE, Measure.RPO):
+            yield "copies", None
+            yield "link", None  # a lack of room may hide that the link is too slow as well
+
+
+def _classes_up_to_each_target(bits: Mapping[Row, int]) -> Iterator[tuple[str, int]]:
+    """Yield the rows with a target or a stricter one: those that a fix may fall short of."""
+    by_requirement = group_by_key(
+        ((row.event, row.measure), (row.required, bit))
+        for row, bit in bits.items()
+        if row.workload and row.required is not None
+    )
+    for (event, measure), targets in by_requirement.items():
+        members = 0
+        for target, own in group_by_key(sorted(targets)).items():
+            members |= _union(own)
+            yield "target", members
+            if measure is Measure.RTO and target <= _TIGHT_RTO.get(event, 0):
+                yield "tight target", members

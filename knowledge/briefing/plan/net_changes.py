@@ -1,0 +1,113 @@
+"""Gives each part one final figure, and drops the purchases that later steps make needless."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from facts.cluster_plan import QUESTION as CLUSTER_PLAN
+from facts.question_bank import Value
+from knowledge.advice import Advice
+from knowledge.briefing.choices.needed_steps import advice_after_fixes, problems_of
+from knowledge.briefing.decision_kinds import Choice
+from knowledge.briefing.grouping import group_by_key
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.changes import Change, Point
+from knowledge.search.comparison.protection import sites_giving_up_cluster
+from knowledge.search.cure_trials import is_recovery_target
+from knowledge.search.fix_ranking import flaws_of, orders_less
+from knowledge.search.fixed_facts import facts_presumed
+from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
+
+Fixes = dict[int, Choice]
+"""The recommended fixes by their place in the plan."""
+
+
+def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fixes:
+    """Try the plan once without each step and each change, and keep it so if it is as good."""
+    for place in [*fixes]:
+        # The last step was added because all others had left its problem.
+        shorter = {other: fix for other, fix in fixes.items() if other != place}
+        if place != max(fixes) and (trial := _trial_if_as_good(advice, shorter, after)):
+            fixes, after = shorter, trial
+            continue
+        for points in _separate_changes(fixes[place]):
+            fix = _without_answers(fixes[place], points)
+            is_left = fix.changes or fix.remedies
+            if is_left and (trial := _trial_if_as_good(advice, fixes | {place: fix}, after)):
+                fixes, after = fixes | {place: fix}, trial
+    return fixes
+
+
+def _separate_changes(fix: Choice) -> Iterator[list[Point]]:
+    """Yield the answers of a fix, except targets. The same edit of several systems is one."""
+    yield from group_by_key(
+        ((point.question, value) if point.entity == "workload" else point, point)
+        for point, value in fix.changed_answers.items()
+        if not is_recovery_target(point)
+    ).values()
+
+
+def _trial_if_as_good(advice: Advice, fixes: Fixes, whole: Advice) -> Advice | None:
+    trial = advice_after_fixes(advice, fixes.values())
+    if trial is None or not problems_of(trial) <= problems_of(whole):
+        return None
+    results = assessment_of(whole), assessment_of(trial)
+    is_worse = (
+        flaws_of(trial) > flaws_of(whole)
+        or drops_a_requirement(*results)
+        or sites_narrowed_to_building_loss(*results)
+        or sites_giving_up_cluster(whole, trial)
+        or facts_presumed(advice, trial)
+        or orders_less(whole, trial)
+    )
+    return None if is_worse else trial
+
+
+def with_one_figure_for_each_part(fixes: Fixes) -> Fixes:
+    """Leave each answer to one step: a size to the first that raises it, all else to the last."""
+    fixes = dict(fixes)
+    places_by_point = group_by_key(
+        (point, place) for place, fix in fixes.items() for point in fix.trial.difference.answers
+    )
+    for point, places in places_by_point.items():
+        if len(places) == 1:
+            continue
+        final = fixes[places[-1]].trial.difference.answers[point]
+        is_size = point.question_definition.kind == "count" or point.question == CLUSTER_PLAN
+        is_told = point in fixes[places[0]].changed_answers and final.value is not None
+        keeper = places[0] if is_size and is_told else places[-1]
+        for place in places:
+            if place != keeper:
+                fixes[place] = _without_answers(fixes[place], [point])
+        fix = fixes[keeper]
+        difference = replace(
+            fix.trial.difference, answers={**fix.trial.difference.answers, point: final}
+        )
+        fix = replace(fix, tried=replace(fix.trial, difference=difference))
+        fixes[keeper] = fix if final.value is None else _with_values(fix, {point: final.value})
+    return {place: fix for place, fix in fixes.items() if fix.changes or fix.remedies}
+
+
+def _without_answers(fix: Choice, points: Collection[Point]) -> Choice:
+    tried = replace(fix.trial, difference=fix.trial.difference.without(points))
+    return _with_values(replace(fix, tried=tried), dict.fromkeys(points))
+
+
+def _with_values(fix: Choice, values: Mapping[Point, Value | None]) -> Choice:
+    """Return a fix that tells other values. It no longer tells an answer whose value is None."""
+
+    def edited(changes: Sequence[Change]) -> tuple[Change, ...]:
+        return tuple((at, new) for at, old in changes if (new := values.get(at, old)) is not None)
+
+    remedies = []
+    for remedy in fix.remedies:
+        if cure := remedy.cure:
+            method = cure.method and replace(cure.method, needs=edited(cure.method.needs))
+            cure = replace(cure, changes=edited(cure.changes), method=method)
+            if cure.changes or cure.method or cure.one_cluster:
+                remedies.append(replace(remedy, cure=cure))
+    changes = (
+        (at, values.get(at, old)) for at, old in fix.changes if values.get(at, "") is not None
+    )
+    return replace(fix, remedies=tuple(remedies), changes=tuple(changes))

@@ -1,0 +1,86 @@
+"""The recovery targets that the methods of a product can meet, where none meets the given one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.failures.timing import TAKEOVER, replica_outage_and_data_loss
+from knowledge.estate.assessment.model import Measure, Row
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.planning.workloads import question_id_for_limit
+from knowledge.guidance import figure
+from knowledge.search.candidate_changes import achievable_limit
+from knowledge.search.candidate_methods import TRIAL_SITE
+from knowledge.search.changes import Change, Point
+from knowledge.search.fixed_facts import facts_presumed
+from knowledge.search.methods.rows import Method
+from knowledge.search.methods.table import OFFERED, method_table
+
+_LIMITS = (Measure.RTO, Measure.RPO)
+
+
+class ClosestTargets(NamedTuple):
+    """A method, the ``limit`` that it meets for one row, and all targets to relax for it."""
+
+    method: Method
+    limit: int
+    relaxed: tuple[Change, ...]
+
+
+def is_beyond_every_method(row: Row) -> bool:
+    """Tell whether an RTO is shorter than the best case of the fastest failover."""
+    is_failure = row.measure is Measure.RTO and row.event is not Event.MAINTENANCE
+    return is_failure and (row.required or 0) < figure(TAKEOVER, "shortest_s")
+
+
+def change_relaxing_limit(row: Row, limit: int) -> Change:
+    """Return the change that gives the RTO or RPO of a row another figure."""
+    return Point("workload", (row.workload,), question_id_for_limit(row.event, row.measure)), limit
+
+
+def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
+    """Return what each method that presumes no fact would meet, the closest to the target first."""
+    if row.measure not in _LIMITS or row.event not in OFFERED:
+        return []
+    table = method_table(advice, row.workload, TRIAL_SITE)
+    targets = [
+        own
+        for own in assessment_of(advice).rows
+        if (own.workload, own.event) == (row.workload, row.event) and own.measure in _LIMITS
+    ]
+    found = []
+    for method in (table.row_on_own_merits(row.event, own) for own in OFFERED[row.event]):
+        if method.workload is None or method.remote_first:
+            continue
+        limits = dict(_limits_met_by(method))
+        if any(own.measure not in limits for own in targets):
+            continue
+        missed = [own for own in targets if limits[own.measure] > (own.required or 0)]
+        gives_up_more = any(own.status.is_met for own in missed)
+        if missed and not (gives_up_more or facts_presumed(table.trial_base_advice, method.advice)):
+            relaxed = tuple(change_relaxing_limit(own, limits[own.measure]) for own in missed)
+            limit = max(limits[row.measure], row.required or 0)
+            found.append(ClosestTargets(method, limit, relaxed))
+    return sorted(
+        found,
+        key=lambda own: (
+            own.limit,
+            sum(int(seconds) for _, seconds in own.relaxed),
+            not own.method.chosen,
+            own.method.change_effort,
+        ),
+    )
+
+
+def _limits_met_by(method: Method) -> Iterator[tuple[Measure, int]]:
+    outage, loss, built = method.outage, method.loss, method.workload
+    is_replica = method.id == HYPER_V_REPLICA and loss and not loss.loss_provider
+    if is_replica and loss and built and built.copy:  # a link that is too slow can be widened
+        loss = replace(loss, achieved=replica_outage_and_data_loss(built, built.copy)[1])
+    for row in (outage, loss):
+        if row and (limit := achievable_limit(row)) is not None:
+            yield row.measure, limit
