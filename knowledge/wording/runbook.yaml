@@ -3,8 +3,8 @@ title:
   en: "Runbook"
   ja: "障害対応手順書"
 use.rehearse:
-  en: "**Rehearse this runbook** before production and after each change; it has not been run on your systems. Keep a printout and the local administrator passwords away from these hosts."
-  ja: "本書は実機では未検証です。本番稼働前と構成変更後に、**必ず訓練してください**。印刷した本書とローカル管理者のパスワードは、ホストとは別の場所に保管します。"
+  en: "**Rehearse this runbook** before production and after each change; it has not been run on your systems. Keep off site a printout, the build plan and the administrator passwords: local and, for a domain, those of the domain and of DSRM."
+  ja: "本書は実機では未検証です。本番稼働前と構成変更後に、**必ず訓練してください**。印刷した本書、構築手順書、管理者のパスワード (ローカルのほか、ドメインがある場合はドメインと DSRM) は、サイトの外に保管します。"
 use.names:
   en: "Fill in each `<…>` and blank beforehand. Run commands as an administrator, line by line, and stop at an error."
   ja: "`<…>` と空欄は事前に記入します。コマンドは管理者として 1 行ずつ実行し、エラーが出たら中断します。"
@@ -115,14 +115,17 @@ failover:
   en: "Site loss and failover"
   ja: "サイトの被災とフェールオーバー"
 failover.none:
-  en: "The design has no replica to fail over to. Rebuild the hosts by the build plan, and restore any backup that has survived (chapter 4)."
-  ja: "本設計には、切り替え先のレプリカがありません。構築手順書に従ってホストを再構築し、バックアップが残っていれば復元します (4 章)。"
+  en: "The design has no replica to fail over to. If a backup has survived, recover from it:"
+  ja: "本設計には、切り替え先のレプリカがありません。バックアップが残っていれば、次の手順で復旧します。"
 failover.decide:
   en: "Check that the failed side is down, and not just cut off. Get the decision to go ahead: a short outage may cost less than the data loss below."
   ja: "回線だけの障害ではなく、実際に停止していることを確認し、判断者の承認を得ます。短時間で復旧する場合は、下表のデータ損失を避けるため、待つことも検討します。"
 failover.fence:
   en: "Keep the failed side's hosts off or disconnected, even when power returns. A system must never run on both sides."
   ja: "障害が発生したホストは、復電後も電源を切るか、ネットワークから切り離しておきます。同じシステムを両側で稼働させないでください。"
+failover.directory:
+  en: "If no domain controller is left running, fail over the replicated ones before any other system, and check them with `net share` and `dcdiag`. If none shares SYSVOL, make SYSVOL authoritative on one of them only. Seize the operations master roles of controllers that will not return, and remove their metadata. The [forest recovery guide]({guide}) has these procedures. Point the DNS settings of the other servers at a working controller."
+  ja: "稼働中のドメイン コントローラーが残っていない場合は、他のシステムより先にそのレプリカへ切り替え、`net share` と `dcdiag` で確認します。どのサーバーでも SYSVOL が共有されていなければ、1 台だけで SYSVOL の権限のある同期を実行します。復旧しないドメイン コントローラーは、操作マスターの役割を強制移行し、メタデータを削除します。各操作は、[フォレスト回復ガイド]({guide})に従います。他のサーバーの DNS 設定には、復旧したドメイン コントローラーを指定します。"
 failover.order:
   en: "Work through the table stage by stage, using the section named. Skip what is already running."
   ja: "下表の起動順に、「手順」欄の節を実施します。すでに稼働しているシステムは対象外です。"
@@ -212,8 +215,8 @@ step.azure.start:
   en: "In the Azure portal, open the vault's Replicated items, and choose Failover with the latest recovery point for each VM. Do not cancel a running failover."
   ja: "Azure portal でコンテナーの「レプリケートされたアイテム」を開き、各仮想マシンを最新の時点へフェールオーバーします。実行中は取り消さないでください。"
 step.azure.commit:
-  en: "Check the VM, then choose Commit. This deletes its recovery points."
-  ja: "仮想マシンを確認してから「コミット」を選択します。以前の時点には戻せなくなります。"
+  en: "Check the VM, and that the DNS servers of its virtual network answer. Then choose Commit. This deletes its recovery points."
+  ja: "仮想マシンの動作と、仮想ネットワークの DNS サーバーの応答を確認してから、「コミット」を選択します。以前の時点には戻せなくなります。"
 step.azure.back:
   en: "With the local VM off, choose Planned Failover from Azure, and Complete Failover once it is synchronized. Check the local VM before Commit, which deletes the Azure VM. Then choose Reverse Replicate."
   ja: "オンプレミスの仮想マシンを停止したまま Azure からの計画フェールオーバーを開始し、同期後に完了させます。動作を確認してからコミットし (Azure 側の仮想マシンは削除)、レプリケーションを反転します。"
@@ -233,9 +236,15 @@ step.dfs: {en: "Changing the namespace needs the PDC emulator: if that is lost, 
 step.dfs.back:
   en: "Back up both servers before reconnecting them: of a file changed on both, only the later version stays. Switch the folder targets back once no backlog is left."
   ja: "両側で変更されたファイルは新しい方だけが残るため、再接続の前に両方をバックアップします。バックログがなくなってから、フォルダー ターゲットを戻します。"
+step.backup.connect:
+  en: "Get replacement hosts. Install the backup product on a server outside any domain and connect the backup; you need its credentials and encryption key."
+  ja: "代替ホストを手配します。ドメインに参加していないサーバーにバックアップ製品を導入し、バックアップに接続します (資格情報と暗号化キーが必要)。"
+step.backup.directory:
+  en: "If no domain controller has survived, recover one first, because the build plan needs the domain. Set up a temporary standalone Hyper-V host by hand, outside the domain, and restore the controller there by the [forest recovery guide]({guide}). Then connect it to the hosts' network as their DNS server, and keep it running until the new hosts have a controller."
+  ja: "ホストの構築にはドメインが必要なため、ドメイン コントローラーが残っていない場合は、先に 1 台を復旧します。ドメインに参加しない仮設の Hyper-V ホストを手作業で用意し、[フォレスト回復ガイド]({guide})に従って復元します。復元後はホストのネットワークに接続して DNS サーバーに指定し、代替ホスト上にドメイン コントローラーを用意するまで稼働させます。"
 step.backup.hosts:
-  en: "Get replacement hosts and set them up by the build plan. Install the backup product and connect the off-site backup; you need its credentials and encryption key."
-  ja: "代替ホストを手配し、構築手順書に従って構築します。バックアップ製品を導入し、遠隔地バックアップに接続します (資格情報と暗号化キーが必要)。"
+  en: "Set up the replacement hosts by the build plan, and stop before it creates the VMs. To reuse the name of a cluster in a domain, first disable its old computer account."
+  ja: "構築手順書に従い、仮想マシンを作成する手前まで代替ホストを構築します。ドメインで以前のクラスター名を再利用する場合は、先にそのコンピューター アカウントを無効にします。"
 step.backup.restore:
   en: "Restore as in chapter 4, from step 2. Changes since that backup are lost."
   ja: "4 章の手順 2 以降に従って復元します。バックアップ以降の変更は失われます。"
@@ -299,8 +308,8 @@ restore.vms:
   en: "In the backup product, choose the last backup from before the damage. Restore it into an isolated network, in the start order of chapter 5, without overwriting the originals."
   ja: "バックアップ製品で、被害前の最新の世代を選択します。元のデータは上書きせず、隔離したネットワークへ 5 章の起動順に復元します。"
 restore.directory:
-  en: "If a sound domain controller is left, install a new one instead of restoring. Otherwise follow Microsoft's Active Directory forest recovery guide."
-  ja: "正常なドメイン コントローラーが残っていれば、復元せずに新しく追加します。残っていなければ、Microsoft の Active Directory フォレスト回復ガイドに従います。"
+  en: "If a sound domain controller is left, replace damaged ones by installing new ones, not by restoring them. Otherwise recover one before any other system, by the [forest recovery guide]({guide})."
+  ja: "正常なドメイン コントローラーが残っていれば、被害を受けたものは復元せず、新規に構築します。残っていなければ、[フォレスト回復ガイド]({guide})に従い、他のシステムより先に 1 台を復旧します。"
 restore.shared:
   en: "{shared}: restore the shared data from the backup made inside the guests."
   ja: "{shared}: 共有データは、ゲスト内で取得したバックアップから復元します。"

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.build.rehearsals import QUOTED_TASKS
 from documents.handover.build.scope import ClusterScope
-from documents.handover.runbook.procedures import LEARN, PROCEDURES
+from documents.handover.runbook.procedures import FOREST_RECOVERY, LEARN, PROCEDURES
 from documents.handover.runbook.routes import RouteWriter, numbered, routes_of
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
@@ -17,7 +17,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.operations import start_stages
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.estate.assessment.failures.ways import Incident
-from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Role
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.text.briefing.what_happens import (
     way_outage_and_loss_entries,
@@ -64,6 +64,10 @@ class _Runbook:
         )
         self.procedures = {route.procedure for route in routes}
         self.homes = [site for site in context.sites if site in self.blueprint.workloads_by_site]
+        self.controllers = [own for own in context.workloads if own.product == CONTROLLER]
+        self.has_domain_hosts = not all(
+            site.workgroup_hosts for site in self.blueprint.sites.values()
+        )
 
     def words(self, key: str, /, **values: object) -> str:
         return self.context.text(f"runbook.{key}", **values)
@@ -146,8 +150,27 @@ class _Runbook:
     def _failover(self) -> Iterator[str]:
         if not self.writers:
             yield self.words("failover.none")
+            rebuilding = {
+                "connect": True,
+                "directory": self.has_domain_hosts,
+                "hosts": True,
+                "restore": True,
+            }
+            yield self._steps("step.backup", rebuilding, guide=FOREST_RECOVERY)
             return
-        yield self._steps("failover", dict.fromkeys(("decide", "fence", "order", "clients"), True))
+        # A controller that starts from a replica may wait for a partner that is gone.
+        replicated = any(
+            Role.REPLICA in own.roles or (own.offsite and own.offsite.is_in_azure)
+            for own in self.controllers
+        )
+        needed = {
+            "decide": True,
+            "fence": True,
+            "directory": replicated,
+            "order": True,
+            "clients": True,
+        }
+        yield self._steps("failover", needed, guide=FOREST_RECOVERY)
         for site in self.homes:
             for incident in (Incident.BUILDING, Incident.SITE):
                 if rows := self._outcome_table(incident, self.blueprint.workloads_by_site[site]):
@@ -191,15 +214,22 @@ class _Runbook:
         dfs = [workload.name for workload in self.context.workloads if workload.is_dfs_member]
         needed = {
             "isolate": True,
+            "directory": self.controllers,
             "dfs": dfs,
             "vms": True,
-            "directory": any(workload.product == CONTROLLER for workload in self.context.workloads),
             "shared": shared,
             "logs": logs,
             "replace": True,
         }
         names = self.context.escape_and_join_names
-        yield self._steps("restore", needed, logs=names(logs), shared=names(shared), dfs=names(dfs))
+        yield self._steps(
+            "restore",
+            needed,
+            logs=names(logs),
+            shared=names(shared),
+            dfs=names(dfs),
+            guide=FOREST_RECOVERY,
+        )
 
     def _backup_facts(self, site: str) -> str:
         backup = self.blueprint.sites[site].backup

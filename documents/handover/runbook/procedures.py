@@ -8,6 +8,10 @@ from dataclasses import dataclass
 from knowledge.estate.blueprint.model import CONTROLLER, Copy, Workload
 
 LEARN = "https://learn.microsoft.com/"
+FOREST_RECOVERY = (
+    f"{LEARN}windows-server/identity/ad-ds/manage/forest-recovery-guide/"
+    "ad-forest-recovery-perform-initial-recovery"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +27,7 @@ class Step:
     loses_data: bool = False
     syntax: str = "powershell"
     selects_vms: bool = False
+    is_for_domain_hosts: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +135,13 @@ BY_KIND: Mapping[str, Procedure] = {
     "application": Procedure((Step("application", loses_data=True),), (_BY_VENDOR,)),
     "dfs-replication": Procedure((Step("dfs"),), (Step("dfs.back", loses_data=True),)),
     "backup-restore": Procedure(
-        (Step("backup.hosts"), Step("backup.restore", loses_data=True)), (Step("backup.back"),)
+        failover=(
+            Step("backup.connect"),
+            Step("backup.directory", is_for_domain_hosts=True),
+            Step("backup.hosts"),
+            Step("backup.restore", loses_data=True),
+        ),
+        failback=(Step("backup.back"),),
     ),
 }
 """The procedure for each entry of ``copy_kinds.yaml``."""

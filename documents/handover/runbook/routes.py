@@ -12,7 +12,7 @@ from documents.handover.build.parameters import FILL_IN, Parameters
 from documents.handover.build.replication import Replication, replica_server_full_names
 from documents.handover.build.scope import ClusterScope
 from documents.handover.build.steps import powershell_string_literal
-from documents.handover.runbook.procedures import BY_PRODUCT, Step, procedure_id
+from documents.handover.runbook.procedures import BY_PRODUCT, FOREST_RECOVERY, Step, procedure_id
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, visible_single_line
@@ -94,11 +94,13 @@ class RouteWriter:
 
     def step_list(self, steps: Sequence[Step]) -> str:
         """Return the steps as a numbered list."""
-        return numbered(["\n".join(self._step_lines(step)) for step in steps])
+        in_domain = not self.ends["source"].workgroup
+        needed = (step for step in steps if in_domain or not step.is_for_domain_hosts)
+        return numbered(["\n".join(self._step_lines(step)) for step in needed])
 
     def _step_lines(self, step: Step) -> Iterator[str]:
         places = {end: escape(self._place(end)) for end in self.ends}
-        text = self.text(f"runbook.step.{step.key}", **places)
+        text = self.text(f"runbook.step.{step.key}", guide=FOREST_RECOVERY, **places)
         yield self.text("runbook.loses-data", step=text) if step.loses_data else text
         blocks = list(self._selections()) if step.selects_vms else []
         if step.commands:
