@@ -150,7 +150,21 @@ failback:
 failback.none:
   en: "Not needed in this design."
   ja: "本設計では不要です。"
-failback.first: {en: "Agree an outage and take a backup first. Start repaired hosts disconnected from the users' network. Before reconnecting them, shut down each old VM whose replica or restored copy now runs, turn off its automatic start (on a cluster, role priority No Auto Start), and save any data that was never replicated. Fail back stage by stage, then change automatic start, DNS and backups back and check replication.", ja: "事前に停止時間を合意し、バックアップを取得します。修理したホストは、利用者のネットワークから切り離して起動します。レプリカや復元先が稼働している旧仮想マシンは、再接続の前に停止して自動起動を無効にし (クラスターでは役割の優先度を「自動的に起動しない」に設定)、未転送のデータを退避します。起動順に切り戻した後、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"}
+failback.first:
+  en: "Agree an outage and take a backup. Start the repaired hosts disconnected from the users and from the other side."
+  ja: "停止時間を合意し、バックアップを取得します。修理したホストは、利用者と切り替え先のネットワークから切り離して起動します。"
+failback.stretched:
+  en: "If a cluster across two locations kept running in one of them, skip the next step for its hosts and reconnect them only by its section."
+  ja: "2 か所にまたがるクラスターが一方で稼働を続けている場合、そのホストでは次の手順を省略し、該当する節に従って再接続します。"
+failback.hold:
+  en: "Shut down **all** old VMs on the repaired hosts, disconnect their network adapters, and turn off their automatic start (on a cluster, role priority No Auto Start). Save any data that was never replicated. Only then reconnect the hosts."
+  ja: "修理したホストの旧仮想マシンを**すべて**停止し、仮想 NIC を切断して、自動起動を無効にします (クラスターでは役割の優先度を「自動的に起動しない」に設定)。未転送のデータを退避してから、ホストを再接続します。"
+failback.directory:
+  en: "Never reconnect an old domain controller, virtual or physical, after a forest recovery, if its roles were seized or its metadata removed, or if it was off beyond the tombstone lifetime. Reinstall it."
+  ja: "フォレストの回復、役割の強制移行、メタデータの削除のいずれかを行った場合や、廃棄 (tombstone) の有効期間を超えて停止した場合、該当する旧ドメイン コントローラーは再接続せずに再構築します。物理サーバーも同様です。"
+failback.order:
+  en: "Fail back stage by stage. Keep each old VM off the network until its section connects it; connect and start one that nothing has replaced in its own stage. At the end, change automatic start, DNS and backups back and check replication."
+  ja: "起動順に切り戻します。旧仮想マシンは、該当する節で指示があるまでネットワークに接続しません。切り替えも復元もしなかったものは、その起動順で接続して起動します。最後に、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"
 step.replica.select:
   en: "On each host at {target}, select the VMs of the current stage and check the list. Leave out any whose original still runs."
   ja: "{target}の各ホストで、該当する起動順の仮想マシンを選択し、一覧を確認します。複製元が稼働中のものは除きます。"
@@ -171,8 +185,8 @@ step.replica.prepare:
   en: "At {target}, shut down the VMs, last stage first, and send the last changes."
   ja: "{target}で、起動順の逆に仮想マシンを停止し、最後の変更を転送します。"
 step.replica.return:
-  en: "At {source}, start them, first stage first. With the sides and their values swapped, steps 3 and 4 are a planned failover without data loss. Rehearse it every six months, in an agreed outage."
-  ja: "{source}で、起動順に起動します。なお、両側の名前と値を入れ替えて手順 3 と 4 を実施すると、データ損失のない計画フェールオーバーになります。6 か月に 1 回、停止時間を合意して訓練します。"
+  en: "At {source}, connect their network adapters and start them, first stage first. With the sides and their values swapped, steps 3 and 4 are a planned failover without data loss. Rehearse it every six months, in an agreed outage."
+  ja: "{source}で仮想 NIC を接続し、起動順に起動します。なお、両側の名前と値を入れ替えて手順 3 と 4 を実施すると、データ損失のない計画フェールオーバーになります。6 か月に 1 回、停止時間を合意して訓練します。"
 step.logs.apply:
   en: "On the SQL Server at {target}, run the copy and restore jobs until every reachable log backup is applied, then disable them. If the primary still answers, back up and apply the tail of its log too (command in chapter 3)."
   ja: "{target}の SQL Server でコピー ジョブと復元ジョブを実行し、入手できるログ バックアップをすべて適用してから、ジョブを無効にします。プライマリに接続できる場合は、ログ末尾もバックアップして適用します (コマンドは 3 章)。"
@@ -180,14 +194,14 @@ step.logs.recover:
   en: "Bring each database online; no later log can be applied after this. Check logins and jobs, and point the applications at this server."
   ja: "各データベースをオンラインにします。以後、ログは追加で適用できません。ログインとジョブを確認し、アプリケーションの接続先をこのサーバーに変更します。"
 step.logs.reverse:
-  en: "Keep clients away from the old databases at {source}, disable their log shipping jobs, and take them out of any availability group. Overwrite them with a full backup from {target} and all later logs, `WITH NORECOVERY`."
-  ja: "{source}の旧データベースへの接続を遮断してログ配布ジョブを無効にし、可用性グループに属していれば外します。{target}の完全バックアップと以降の全ログを、`WITH NORECOVERY` で上書き復元します。"
+  en: "Block clients from the old SQL Server VMs at {source}, and only then connect and start them. Disable their log shipping jobs, and take the databases out of any availability group. Overwrite them with a full backup from {target} and all later logs, `WITH NORECOVERY`."
+  ja: "クライアントからの通信を遮断したうえで、{source}の旧 SQL Server を接続して起動します。ログ配布ジョブを無効にし、データベースが可用性グループに属していれば外します。{target}の完全バックアップと以降の全ログを、`WITH NORECOVERY` で上書き復元します。"
 step.logs.tail:
   en: "Stop the applications, and back up the tail of each log at {target}."
   ja: "アプリケーションを停止し、{target}で各ログの末尾をバックアップします。"
 step.logs.return:
-  en: "Restore it at {source} `WITH RECOVERY`. Set up log shipping and any availability group again."
-  ja: "{source}で `WITH RECOVERY` を指定して復元し、ログ配布と、使用していた場合は可用性グループを再設定します。"
+  en: "Restore it at {source} `WITH RECOVERY`, and let the clients back in. Set up log shipping and any availability group again."
+  ja: "{source}で `WITH RECOVERY` を指定して復元し、クライアントの遮断を解除します。ログ配布と、使用していた場合は可用性グループを再設定します。"
 step.volumes.switch:
   en: "At {target}, make the replicated volumes the source, once for each partnership. `Get-SRPartnership` shows the names. Never force this during the initial synchronization."
   ja: "{target}で、パートナーシップごとに 1 回、複製先のボリュームを複製元に切り替えます。名前は `Get-SRPartnership` で確認できます。初期同期中は強制しないでください。"
@@ -198,8 +212,8 @@ step.volumes.back:
   en: "Wait until `Get-SRGroup` shows that {source} has caught up. Shut down all VMs on the volumes, let the last changes arrive, and reverse the direction."
   ja: "`Get-SRGroup` で{source}への同期の完了を確認します。ボリューム上の全仮想マシンを停止し、最後の変更が転送されてから、方向を戻します。"
 step.volumes.start:
-  en: "Start the VMs at {source}."
-  ja: "{source}で仮想マシンを起動します。"
+  en: "Connect and start the VMs at {source}."
+  ja: "{source}で仮想マシンをネットワークに接続し、起動します。"
 step.stretched.check:
   en: "This applies if one of the two locations survives. Run `Get-ClusterGroup` on a host there. If the VMs come online, you are done."
   ja: "一方の建物が残っている場合の手順です。正常なホストで `Get-ClusterGroup` を実行し、仮想マシンがオンラインになれば完了です。"
@@ -208,8 +222,8 @@ step.stretched.storage:
   en: "If the volumes stay offline, bring the surviving copy online by the storage product's procedure, and start the VMs."
   ja: "ボリュームがオフラインのままの場合は、ストレージ製品の手順で正常な側をオンラインにし、仮想マシンを起動します。"
 step.rejoin:
-  en: "If quorum was forced, stop the Cluster service on each returning node before reconnecting it, then let it join the running cluster."
-  ja: "クォーラムを強制した場合は、復旧した各ノードでクラスター サービスを停止してから再接続し、稼働中のクラスターに参加させます。"
+  en: "Start each returning node while it is disconnected. If quorum was forced, stop its Cluster service, connect it, and let it join with this command. Otherwise just connect it."
+  ja: "復旧した各ノードを、切り離したまま起動します。クォーラムを強制した場合は、クラスター サービスを停止してから接続し、次のコマンドで参加させます。強制していなければ、そのまま接続します。"
 step.stretched.back: {en: "Wait until the storage is synchronized, then move volumes and VMs back. If a host had no vote before quorum was forced, set its `NodeWeight` back to 0.", ja: "ストレージの同期が完了してから、ボリュームと仮想マシンを元の場所へ移動します。クォーラムの強制前に票がなかったホストは、`NodeWeight` を 0 に戻します。"}
 step.azure.start:
   en: "In the Azure portal, open the vault's Replicated items, and choose Failover with the latest recovery point for each VM. Do not cancel a running failover."
@@ -218,8 +232,8 @@ step.azure.commit:
   en: "Check the VM, and that the DNS servers of its virtual network answer. Then choose Commit. This deletes its recovery points."
   ja: "仮想マシンの動作と、仮想ネットワークの DNS サーバーの応答を確認してから、「コミット」を選択します。以前の時点には戻せなくなります。"
 step.azure.back:
-  en: "With the local VM off, choose Planned Failover from Azure, and Complete Failover once it is synchronized. Check the local VM before Commit, which deletes the Azure VM. Then choose Reverse Replicate."
-  ja: "オンプレミスの仮想マシンを停止したまま Azure からの計画フェールオーバーを開始し、同期後に完了させます。動作を確認してからコミットし (Azure 側の仮想マシンは削除)、レプリケーションを反転します。"
+  en: "With the local VM off, choose Planned Failover from Azure, and Complete Failover once it is synchronized. Connect and check the local VM before Commit, which deletes the Azure VM. Then choose Reverse Replicate."
+  ja: "オンプレミスの仮想マシンを停止したまま Azure からの計画フェールオーバーを開始し、同期後に完了させます。ネットワークに接続して動作を確認してからコミットし (Azure 側の仮想マシンは削除)、レプリケーションを反転します。"
 step.array:
   en: "Make the replicated LUNs at {target} writable and present them to its hosts. The array vendor's procedure: ________"
   ja: "{target}の複製先 LUN を書き込み可能にし、ホストに割り当てます。装置ベンダーの手順書: ________"
@@ -227,15 +241,15 @@ step.vendor:
   en: "In the replication product's console, fail the VMs over to {target}. The vendor's procedure: ________"
   ja: "レプリケーション製品の管理画面で、仮想マシンを{target}へフェールオーバーします。ベンダーの手順書: ________"
 step.vendor.back:
-  en: "By the product's procedure, replicate from {target} to {source}, which overwrites the data there. Stop the applications, let the last changes arrive, and switch back."
-  ja: "製品の手順に従い、{target}から{source}へ同期します (旧データは上書き)。アプリケーションを停止し、最後の変更が転送されてから切り戻します。"
+  en: "By the product's procedure, replicate from {target} to {source}, which overwrites the data there. Connect the old VMs only when that procedure needs them, and keep clients away until the switch. Stop the applications, let the last changes arrive, and switch back."
+  ja: "製品の手順に従い、{target}から{source}へ同期します (旧データは上書き)。旧仮想マシンはその手順で必要になってから接続し、切り戻すまで利用者には使わせません。アプリケーションを停止し、最後の変更が転送されてから切り戻します。"
 step.application:
   en: "Unless the standby at {target} has taken over, make it the active server. The product's procedure: ________"
   ja: "{target}の待機系に切り替わっていなければ、稼働系に昇格します。製品の手順書: ________"
 step.dfs: {en: "Changing the namespace needs the PDC emulator: if that is lost, seize the role or send users directly to the shares at {target}. In DFS Management, enable the folder targets at {target} and disable those at {source}. Files that were not yet replicated are missing.", ja: "名前空間の変更には PDC エミュレーターが必要です。停止している場合は、役割を強制移行するか、利用者を{target}の共有に直接接続させます。「DFS の管理」で、{target}のフォルダー ターゲットを有効に、{source}のものを無効にします。未転送のファイルは参照できません。"}
 step.dfs.back:
-  en: "Back up both servers before reconnecting them: of a file changed on both, only the later version stays. Switch the folder targets back once no backlog is left."
-  ja: "両側で変更されたファイルは新しい方だけが残るため、再接続の前に両方をバックアップします。バックログがなくなってから、フォルダー ターゲットを戻します。"
+  en: "Start the old server while it is disconnected, and back up both servers: of a file changed on both, only the later version stays. Then connect it, and switch the folder targets back once no backlog is left."
+  ja: "両側で変更されたファイルは新しい方だけが残るため、旧サーバーを切り離したまま起動し、両方をバックアップしてから接続します。バックログがなくなってから、フォルダー ターゲットを戻します。"
 step.backup.connect:
   en: "Get replacement hosts. Install the backup product on a server outside any domain and connect the backup; you need its credentials and encryption key."
   ja: "代替ホストを手配します。ドメインに参加していないサーバーにバックアップ製品を導入し、バックアップに接続します (資格情報と暗号化キーが必要)。"
@@ -249,8 +263,8 @@ step.backup.restore:
   en: "Restore as in chapter 4, from step 2. Changes since that backup are lost."
   ja: "4 章の手順 2 以降に従って復元します。バックアップ以降の変更は失われます。"
 step.backup.back:
-  en: "If the replacement hosts are temporary, shut down the VMs, back them up, and restore them on the final hosts."
-  ja: "代替ホストが仮設の場合は、仮想マシンを停止してバックアップし、本来のホストへ復元します。"
+  en: "Do not connect the old VMs: the restored ones replace them. If the replacement hosts are temporary, shut down the restored VMs, back them up, and restore them on the final hosts."
+  ja: "復元した仮想マシンを使い続けるため、旧仮想マシンは接続しません。代替ホストが仮設の場合は、仮想マシンを停止してバックアップし、本来のホストへ復元します。"
 step.ag.quorum: {en: "Only if the guest cluster has lost quorum, force it inside one SQL Server VM at {target}, not on a host, and give that node a vote.", ja: "ゲスト クラスターがクォーラムを失った場合に限り、{target}の SQL Server の仮想マシン 1 台で強制起動し、そのノードに票を与えます。ホストでは実行しないでください。"}
 step.ag.force:
   en: "Unless that server is already the primary, run this there for each group. Transactions that had not arrived are lost. Watch disk space: logs grow until the failback."
@@ -269,8 +283,8 @@ step.dag.restore:
   en: "Activate these members. Check that the databases mount, and change the DNS records for clients and mail (MX)."
   ja: "残ったメンバーをアクティブにします。データベースのマウントを確認し、クライアント用とメール用 (MX) の DNS レコードを変更します。"
 step.dag.start:
-  en: "Start the members at {source}, and take them back into the DAG in the Exchange Management Shell."
-  ja: "{source}のメンバーを起動し、Exchange 管理シェルで DAG に再参加させます。"
+  en: "Connect and start the members at {source}, and take them back into the DAG in the Exchange Management Shell."
+  ja: "{source}のメンバーを接続して起動し、Exchange 管理シェルで DAG に再参加させます。"
 step.dag.back:
   en: "When their database copies are healthy, change the DNS records back and wait for their TTL. Then move each database to a server at {source}."
   ja: "データベース コピーが正常になったら DNS レコードを戻し、TTL の経過後に各データベースを{source}のサーバーへ移動します。"
@@ -278,14 +292,14 @@ step.directory:
   en: "The domain controller at {target} is already running. Check sign-in and DNS there. Seize the operations master roles only if their holder will not return."
   ja: "{target}のドメイン コントローラーは稼働中です。サインインと名前解決を確認します。操作マスターの役割は、元のサーバーを復旧しない場合に限り強制移行します。"
 step.directory.back:
-  en: "Start the domain controllers at {source} and check replication. Reinstall instead any whose roles were seized, or that was off beyond the tombstone lifetime."
-  ja: "{source}のドメイン コントローラーを起動し、レプリケーションを確認します。役割を強制移行された場合や、廃棄 (tombstone) の有効期間を超えて停止した場合は、起動せずに再構築します。"
+  en: "Connect and start the domain controllers at {source} that need no reinstallation, and check replication."
+  ja: "{source}のドメイン コントローラーのうち、再構築が不要なものを接続して起動し、レプリケーションを確認します。"
 step.web:
   en: "Check the content and database connection of the web server at {target}. Point the website's DNS record at it, or at its load balancer."
   ja: "{target}の Web サーバーで、コンテンツとデータベースへの接続を確認します。DNS レコードを、そのサーバーまたはロード バランサーに向けます。"
 step.web.back:
-  en: "Copy changed content to {source} before the regular copy job runs again, then change the DNS record back."
-  ja: "定期コピーの再開前に、変更されたコンテンツを{source}へコピーし、DNS レコードを戻します。"
+  en: "Pause the regular copy job, then connect the web servers at {source}. Copy changed content to them, resume the job, and change the DNS record back."
+  ja: "定期コピーを止めてから、{source}の Web サーバーを接続します。変更されたコンテンツをコピーした後、定期コピーを再開し、DNS レコードを戻します。"
 restore:
   en: "Restore from backup"
   ja: "バックアップからの復元"

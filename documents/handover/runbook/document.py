@@ -199,7 +199,17 @@ class _Runbook:
             yield f"{self.context.escape_and_join_names(names)}: {text}"
 
     def _failback(self) -> Iterator[str]:
-        yield self.words("failback.first" if self.writers else "failback.none")
+        if not self.writers:
+            yield self.words("failback.none")
+            return
+        needed = {
+            "directory": self.controllers,
+            "first": True,
+            "stretched": "stretched-cluster" in self.procedures,
+            "hold": True,
+            "order": True,
+        }
+        yield self._steps("failback", needed)
         for number, writer in enumerate(self.writers, 1):
             yield heading(3, f"3.{number} {writer.title('←')}")
             yield writer.step_list(PROCEDURES[writer.route.procedure].failback)
