@@ -361,12 +361,12 @@ start.hosts:
   en: "If systems were failed over meanwhile, use chapter 3 instead. Otherwise switch on the devices in start order, waiting for each, and all hosts together. Without a domain controller, sign in as the local administrator."
   ja: "停止中にフェールオーバーした場合は、3 章に従います。それ以外は、起動の完了を待ちながら順に機器の電源を入れ、ホストは全台同時に起動します。ドメインで認証できない間は、ローカル管理者でサインインします。"
 start.virtual-san:
-  en: "Wait until the virtual SAN is synchronized."
-  ja: "仮想 SAN の同期が完了するまで待ちます。"
-start.cluster: {en: "Run `Start-Cluster -Name $env:COMPUTERNAME` on one host if the cluster is not running. `Get-ClusterNode` must show every host as Up.", ja: "クラスターが起動していなければ、ホスト 1 台で `Start-Cluster -Name $env:COMPUTERNAME` を実行し、`Get-ClusterNode` で全ホストが Up であることを確認します。"}
+  en: "Bring the virtual SAN online by its vendor's procedure. Stop no host until it is synchronized."
+  ja: "ベンダーの手順で仮想 SAN をオンラインにします。同期が完了するまで、ホストは停止しないでください。"
+start.cluster: {en: "Run `Start-Cluster -Name $env:COMPUTERNAME` on one host if the cluster is not running. If `Get-ClusterNode` shows a host down, go on without it; if the cluster does not start, see chapter 1.", ja: "クラスターが起動していなければ、ホスト 1 台で `Start-Cluster -Name $env:COMPUTERNAME` を実行します。`Get-ClusterNode` で停止中のホストがあっても、残りのホストで続行します。クラスターが起動しない場合は、1 章に従います。"}
 start.s2d:
-  en: "With Storage Spaces Direct, wait until `Get-VirtualDisk` shows Healthy."
-  ja: "記憶域スペース ダイレクトでは、`Get-VirtualDisk` が Healthy になるまで待ちます。"
+  en: "With Storage Spaces Direct, go on once the volumes are online; they are usable during a repair. Stop no host until `Get-VirtualDisk` shows Healthy."
+  ja: "記憶域スペース ダイレクトでは、修復中でも使用できるため、ボリュームがオンラインになれば次へ進みます。`Get-VirtualDisk` が Healthy になるまで、ホストは停止しないでください。"
 start.vms:
   en: "Start the VMs in order with `Start-VM '<VM>'`, check each system, and resume backups."
   ja: "`Start-VM '<VM>'` で仮想マシンを順に起動し、各システムを確認して、バックアップを再開します。"
