@@ -327,9 +327,12 @@ restore.directory:
 restore.shared:
   en: "{shared}: restore the shared data from the backup made inside the guests."
   ja: "{shared}: 共有データは、ゲスト内で取得したバックアップから復元します。"
+restore.linux:
+  en: "{linux}: restore any database from the backup made with its own tools."
+  ja: "{linux}: データベースがある場合は、専用のツールで取得したバックアップから復元します。"
 restore.logs:
-  en: "{logs}: restore the databases and apply their log backups up to just before the damage."
-  ja: "{logs}: データベースを復元し、被害の直前までログ バックアップを適用します。"
+  en: "{logs}: restore the databases that have log backups, and apply these up to just before the damage."
+  ja: "{logs}: ログ バックアップのあるデータベースを復元し、被害の直前までログを適用します。"
 restore.replace:
   en: "**Can lose data.** Check the data, shut down the originals and connect the restored VMs; later changes are lost. Set up their cluster roles, backups and replication as before."
   ja: "**データ損失のおそれ**: データを確認後、元の仮想マシンを停止し、復元したものを接続します。復元時点より後の変更は失われます。クラスターの役割、バックアップ、レプリケーションを元どおりに設定します。"

@@ -218,6 +218,11 @@ class _Runbook:
         backups = [self.blueprint.sites[site].backup for site in self.homes]
         logs = [name for backup in backups for name in sorted(backup.logs)]
         shared = [name for backup in backups for name in backup.shared_in_guests]
+        # The build plan also has backups that the design does not specify.
+        by_task = group_by_key((task.id, task.name) for task in self.context.advice.tasks)
+        shared += by_task.get("back-up-inside-guests", [])
+        logs += by_task.get("back-up-sql-logs-inside", [])
+        linux = by_task.get("back-up-linux-applications-inside", [])
         yield bullets(f"{escape(site)}: {self._backup_facts(site)}" for site in self.homes)
         if self.briefing.has_restore_with_known_duration:
             yield self._outcome_table(Incident.CORRUPTION, self.stages)
@@ -228,6 +233,7 @@ class _Runbook:
             "dfs": dfs,
             "vms": True,
             "shared": shared,
+            "linux": linux,
             "logs": logs,
             "replace": True,
         }
@@ -238,6 +244,7 @@ class _Runbook:
             logs=names(logs),
             shared=names(shared),
             dfs=names(dfs),
+            linux=names(linux),
             guide=FOREST_RECOVERY,
         )
 
