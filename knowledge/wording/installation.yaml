@@ -97,6 +97,9 @@ azure.test: {en: "Run a test failover to an isolated network in Azure.", ja: "Az
 azure.expected: {en: "The VMs start. The time taken is recorded.", ja: "仮想マシンが起動。所要時間を記録"}
 
 standby.step: {en: "Install the same release of the product on the standby, load it with the data, and start the replication.", ja: "待機系に同じバージョンの製品をインストールし、初期データを投入して、複製を開始します。"}
+standby.step.fci:
+  en: "Create an availability group with manual failover, from the failover cluster instance to the standalone instance. Add the listener of the parameter sheet, and point the applications at it."
+  ja: "フェールオーバー クラスター インスタンスをプライマリ、スタンドアロン インスタンスをセカンダリとして、手動フェールオーバーの可用性グループを作成します。パラメーターシートのリスナーを追加し、アプリケーションの接続先にします。"
 standby.test: {en: "Make a test change, and time its arrival at the standby.", ja: "試験用の変更を加え、待機系に届くまでの時間を測定"}
 standby.expected: {en: "It arrives within the RPO.", ja: "RPO 以内に到達"}
 machines.step: {en: "By the vendor's guide, not by these scripts: set up {what}.", ja: "ベンダーの手順書に従い、{what}を構成します (本書のスクリプトの対象外)。"}

@@ -14,6 +14,7 @@ from documents.writing.markdown import visible_single_line
 from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
 from knowledge.estate.blueprint.cable_plan import group_ports_by_path
 from knowledge.estate.blueprint.model import GuestGroup, Machine, Role, Workload
+from knowledge.estate.licensing.sql import is_in_availability_group
 from knowledge.estate.planning.shared_disks import shared_disk_gb_by_use
 
 _ACCESS_POINTS = {
@@ -46,6 +47,7 @@ class GuestCluster:
         self.alternate_site = dag_site_needing_alternate_witness(scope.blueprint, workload)
         nodes = workload.members_and_standbys_in_group
         self.sites = [*dict.fromkeys(scope.blueprint.clusters[vm.cluster].site for vm in nodes)]
+        self.has_standalone_replica = group.kind == "fci" and is_in_availability_group(workload)
 
     @property
     def gb_beside_host_volumes(self) -> int:
@@ -55,11 +57,11 @@ class GuestCluster:
         return sum(size or 0 for size in self.disks.values()) if is_shared else 0
 
     def sheet_inputs(self) -> Iterator[GuestInput]:
-        """Yield the names and addresses to enter. An access point has an address at each site."""
+        """Yield the names and addresses to enter."""
         for use in self._access_points():
             what = self.scope.context.text(f"handover.guest.{use}")
             yield GuestInput(self._label("name", what=what), ("guest-name", self.name, use))
-            for site in self.sites:
+            for site in self._sites_with_address(use):
                 kind = "dag-address" if use == "dag" else "address"
                 label = self._label(kind, what=what, site=visible_single_line(site))
                 yield GuestInput(label, ("guest-address", self.name, use, site), use != "dag")
@@ -96,7 +98,7 @@ class GuestCluster:
                     "Address": self._entered("address", use, site),
                 }
                 for use in self._access_points()
-                for site in self.sites
+                for site in self._sites_with_address(use)
             ],
             "Storage": self.storage or None,
             "Disks": [
@@ -131,7 +133,12 @@ class GuestCluster:
         """Return what needs a network name. The cluster itself has one only in Windows."""
         workload = self.workload
         is_other = workload.guest_system == "linux" or workload.has_third_party_cluster_software
-        return [use for use in _ACCESS_POINTS[self.group.kind] if use != "cluster" or not is_other]
+        uses = [use for use in _ACCESS_POINTS[self.group.kind] if use != "cluster" or not is_other]
+        return [*uses, "listener"] if self.has_standalone_replica else uses
+
+    def _sites_with_address(self, use: str) -> list[str]:
+        """Return where an access point can run. An instance stays with its shared disks."""
+        return [self.scope.site] if use == "instance" else self.sites
 
     def _iscsi_paths(self) -> list[str]:
         if self.storage != "iscsi":

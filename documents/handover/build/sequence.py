@@ -307,6 +307,9 @@ def _guest_role_and_witness_steps(cluster: ClusterValues) -> Iterator[Entry]:
         if step:
             names = cluster.context.escape_and_join_names(workloads)
             yield _manual_step_entry(cluster, step, "guest-cluster", names=names, site=escape(site))
+    if replicated := [own.name for own in cluster.guest_clusters if own.has_standalone_replica]:
+        names = cluster.context.escape_and_join_names(replicated)
+        yield _manual_step_entry(cluster, "standalone-instance", "guest-cluster", names=names)
 
 
 def _manual_step_entry(cluster: ClusterValues, name: str, slot: str, **values: str) -> Entry:

@@ -208,4 +208,6 @@ def _second_copy_work(context: Context, workload: Workload, copy: Copy) -> Work:
         settings += _interval(context, copy.interval_s)
     title = second_copy_option_label(context.blueprint, workload, copy.kind, context.language)
     variant = "scripted" if copy.has_trait(CopyTrait.SCRIPTED) else ""
+    if workload.deployment == "fci" and copy.joins_group:
+        variant = "fci"
     return Work(keeps, title, settings, INSTALLATIONS[keeps].due, variant=variant)

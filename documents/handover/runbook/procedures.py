@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from knowledge.estate.blueprint.model import CONTROLLER, Copy, Workload
+from knowledge.estate.licensing.sql import is_in_availability_group
 
 LEARN = "https://learn.microsoft.com/"
 FOREST_RECOVERY = (
@@ -193,7 +194,7 @@ def procedure_id(workload: Workload, copy: Copy) -> str:
     """Return the key in ``PROCEDURES`` for a workload's copy."""
     if not copy.is_by_application:
         return copy.kind
-    if workload.deployment in ("ag", "ag-asynchronous") and workload.guest_system != "linux":
+    if is_in_availability_group(workload) and workload.guest_system != "linux":
         return "ag"
     if workload.deployment == "dag" and copy.is_on_another_cluster:
         return "dag"

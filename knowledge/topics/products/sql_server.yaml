@@ -265,7 +265,7 @@
   ja: 複数のサブネットにまたがる可用性グループでは、リスナーにサブネットごとの静的 IP アドレスが必要であり、クライアントは `MultiSubnetFailover=True` を指定して接続する。古いクライアントでは、接続の半数がタイムアウトするおそれがある。`RegisterAllProvidersIP` を 0 にすれば回避できるが、再接続は DNS の更新後になる。
   sources:
     - {id: sql-listener, section: "Prerequisites; MultiSubnetFailover Keyword; RegisterAllProvidersIP Setting"}
-  applies: {product: {sql-server: ">=2012"}, deployment: [ag, ag-asynchronous]}
+  applies: {product: {sql-server: ">=2012"}, deployment: [ag, ag-asynchronous, fci]}
   strength: required
   certainty: stated
   checked: 2026-12-25
@@ -277,7 +277,7 @@
   ja: 可用性グループのクラスターでは、DR サイトのノードに票を与えない。DR サイトや回線の障害で、メイン サイトが停止するのを防ぐためである。DR サイトに切り替えた後は、票を割り当て直す。
   sources:
     - {id: sql-quorum-votes, section: Recommended Adjustments to Quorum Voting}
-  applies: {product: {sql-server: ">=2012"}, deployment: [ag, ag-asynchronous]}
+  applies: {product: {sql-server: ">=2012"}, deployment: [ag, ag-asynchronous, fci]}
   strength: recommended
   certainty: stated
   checked: 2026-12-25

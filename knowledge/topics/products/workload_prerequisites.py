@@ -62,6 +62,18 @@ RULES = in_stage(
         cites="sql-copies-omit-logins-and-jobs",
     ),
     rule(
+        "replica_of_an_fci_needs_a_matching_instance",
+        then=tuple(
+            About("second_copy", "application").task(task)
+            for task in ("prepare-availability-group", "copy-sql-logins-and-jobs")
+        ),
+        cites=(
+            "fci-can-hold-an-availability-replica",
+            "availability-group-needs-matching-instances",
+            "sql-copies-omit-logins-and-jobs",
+        ),
+    ),
+    rule(
         "fci_needs_matching_nodes",
         when(deployment=one_of("fci")),
         then=GUEST_CLUSTER.task("prepare-fci-nodes"),

@@ -21,15 +21,21 @@ manual.guest-luns.text:
   ja: "ホストのボリュームより先に、次の LUN または共有を作成します。アクセスは各ゲスト クラスターのノードだけに許可し、ホストの CSV には追加しません。共有データは、データベース用とログ用などに分割できます。{disks}"
 manual.guest-disks: {en: Connect the guest clusters to their storage, ja: ゲスト クラスターのストレージへの接続}
 manual.guest-disks.text:
-  en: "Connect every node to the LUNs or shares of its guest cluster. For iSCSI, use the addresses in the parameter sheet. Format new, empty LUNs from one node only. ({names})"
-  ja: "各ノードを、そのゲスト クラスターの LUN または共有に接続します。iSCSI のアドレスは、パラメーターシートに従います。新規の空の LUN は、1 台のノードからだけフォーマットします。({names})"
+  en: "Connect every node to the LUNs or shares of its guest cluster, except a standby with its own copy of the data. For iSCSI, use the addresses in the parameter sheet. Format new, empty LUNs from one node only. ({names})"
+  ja: "各ノードを、そのゲスト クラスターの LUN または共有に接続します (データの複製を持つ待機系は除く)。iSCSI のアドレスは、パラメーターシートに従います。新規の空の LUN は、1 台のノードからだけフォーマットします。({names})"
 manual.guest-cluster: {en: Create the guest clusters, ja: ゲスト クラスターの作成}
 manual.guest-cluster.text:
   en: "Create each guest cluster or DAG that does not exist yet, with the name and addresses in the parameter sheet. The sheet also has those for its instance, listener or role. ({names})"
   ja: "未作成のゲスト クラスターまたは DAG を、パラメーターシートの名前と IP アドレスで作成します。インスタンス、リスナー、役割の名前と IP アドレスも、シートに従います。({names})"
 guest.item.alternate: {en: "{name}: server and directory of the alternate witness at {site}", ja: "{name}: 代替ミラーリング監視のサーバーとディレクトリ ({site})"}
 manual.guest-instance: {en: "Install the failover cluster instance", ja: "フェールオーバー クラスター インスタンスのインストール"}
-manual.guest-instance.text: {en: "Unless the instance exists, run SQL Server Setup as a new failover cluster installation on one node. Use the shared disks, name and address of the parameter sheet. Add each other node with Setup, then move the databases in and test a failover. ({names})", ja: "インスタンスが未作成の場合は、1 台のノードで SQL Server フェールオーバー クラスターの新規インストールを実行します。共有ディスク、名前、IP アドレスは、パラメーターシートに従います。残りのノードをセットアップで追加し、データベースを移行して、フェールオーバーを確認します。({names})"}
+manual.guest-instance.text: {en: "Unless the instance exists, run SQL Server Setup as a new failover cluster installation on one node. Use the shared disks, name and address of the parameter sheet. With Setup, add the other nodes that have these disks, then move the databases in and test a failover. ({names})", ja: "インスタンスが未作成の場合は、1 台のノードで SQL Server フェールオーバー クラスターの新規インストールを実行します。共有ディスク、名前、IP アドレスは、パラメーターシートに従います。共有ディスクに接続した残りのノードをセットアップで追加し、データベースを移行して、フェールオーバーを確認します。({names})"}
+manual.standalone-instance:
+  en: "Install SQL Server on the standby"
+  ja: "待機系への SQL Server のインストール"
+manual.standalone-instance.text:
+  en: "Unless it exists, install a standalone instance on the standby's own disks. The standby is a node of the guest cluster, but never add it to the failover cluster instance. ({names})"
+  ja: "未導入の場合は、待機系の専用ディスクにスタンドアロン インスタンスをインストールします。待機系はゲスト クラスターのノードにしますが、フェールオーバー クラスター インスタンスには追加しないでください。({names})"
 manual.guest-file-server: {en: "Create the file server role", ja: "ファイル サーバーの役割の作成"}
 manual.guest-file-server.text: {en: "Unless the role exists, install File Server on every node and add the role in Failover Cluster Manager. Use the shared disks, name and address of the parameter sheet. Create the shares, move the files in and test a failover. ({names})", ja: "役割が未作成の場合は、全ノードにファイル サーバーをインストールし、フェールオーバー クラスター マネージャーで役割を追加します。共有ディスク、名前、IP アドレスは、パラメーターシートに従います。共有を作成してファイルを移行し、フェールオーバーを確認します。({names})"}
 manual.alternate-witness: {en: "Set the alternate witness of the DAG", ja: "DAG の代替ミラーリング監視サーバーの設定"}
