@@ -12,12 +12,13 @@ from documents.handover.build.manual_steps import manual_step_texts
 from documents.handover.build.rehearsals import rehearsal_steps
 from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
-from documents.handover.build.values import ClusterValues
+from documents.handover.build.values import STORAGE_REPLICA_FEATURES, ClusterValues
 from documents.handover.installation.texts import installation_steps
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import bullets, escape
 from knowledge.advice import Noted
 from knowledge.estate.assessment.ordering.installation import new_parts_at
+from knowledge.estate.blueprint.model import Role
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.reasoning.explain.working_order import tasks_by_phase_in_working_order
@@ -48,7 +49,7 @@ _STAGES = (
     ("guest-disks", "guest-validation", "guest-cluster"),
     ("broker", "replica-firewall", "replica-server"),
     ("replication",),
-    ("copies",),
+    ("before-copies", "copies", "after-copies"),
     ("check",),
     ("tests",),
     ("operation",),
@@ -101,6 +102,11 @@ _TASK_SLOTS = {
         "spare-replication-",
         "isolate-replica-",
         "set-replica-network-role",
+    ),
+    "before-copies": (
+        "copy-by-storage-replica",
+        "plan-access-between-clusters",
+        "encrypt-the-copy",
     ),
     "copies": ("copy-by-",),
 }
@@ -211,6 +217,7 @@ def _sequence_slot_for_task(task: str, phase: str) -> str:
 
 def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
     yield from _planned_change_steps_if_first_cluster(cluster)
+    yield from _storage_replica_steps(cluster)
     machines = "added-machines" if cluster.cluster.existing else "machines"
     storage = "two-storages" if cluster.has_replicated_storage else "volumes"
     for name, slot, needed in (
@@ -233,7 +240,19 @@ def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iter
         yield _manual_step_entry(cluster, "expanding-disks", "machines", excess=f"{excess:,}")
     yield from _steps_for_data_exceeding_one_volume(cluster, values)
     for text in manual_step_texts(cluster):
-        yield Entry(cluster, "copies", title=cluster.context.text("handover.manual"), text=text)
+        yield Entry(
+            cluster, "after-copies", title=cluster.context.text("handover.manual"), text=text
+        )
+
+
+def _storage_replica_steps(cluster: ClusterValues) -> Iterator[Entry]:
+    if not cluster.log_volumes_gb:
+        return
+    if cluster.cluster.existing:
+        # On existing hosts, the script for the features only checks.
+        features = ", ".join(STORAGE_REPLICA_FEATURES)
+        yield _manual_step_entry(cluster, "add-storage-replica", "features", features=features)
+    yield _manual_step_entry(cluster, "log-volumes", "volumes")
 
 
 def _has_two_switches(cluster: ClusterValues) -> bool:
@@ -264,10 +283,11 @@ def _planned_change_steps_if_first_cluster(cluster: ClusterValues) -> Iterator[E
 
 
 def _steps_for_data_exceeding_one_volume(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
-    """Yield a manual step if the largest VM, or all replicas together, exceed one volume."""
+    """Yield a manual step if the largest VM, or all Hyper-V replicas together, exceed one volume."""
     volume_gb = cluster.largest_volume_gb_if_several(values["Volumes"])
+    by_script = {workload.name for workload, _ in cluster.replication.copies}
     disks = [
-        (vm.size.gb_on_host_volumes, vm.is_replica)
+        (vm.size.gb_on_host_volumes, vm.role is Role.REPLICA and vm.workload in by_script)
         for vm in cluster.blueprint.machines_on(cluster.cluster.name)
     ]
     for name, slot, needed_gb in (

@@ -21,6 +21,8 @@ from facts.kinds.storage_kinds import Link, storage_kind_ids_connected_by
 from facts.releases import is_release
 from knowledge.decisions import BLOCK_STORAGE
 from knowledge.estate.blueprint.model import Copy, Machine, Role, Workload
+from knowledge.estate.blueprint.storage_traffic import runs_storage_replica
+from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB
 
 _WITNESS_PLACES = {"disk": "Disk", "cloud": "Account", "file-share": "Path", "usb-share": "Path"}
@@ -41,6 +43,7 @@ _BUSES = dict.fromkeys(_OVER_ISCSI, "iSCSI") | dict.fromkeys(
     storage_kind_ids_connected_by(Link.SAS), "SAS"
 )
 _MIGRATION = {"move-over-smb": "SMB", "keep-compression": "Compression"}
+STORAGE_REPLICA_FEATURES = ("Storage-Replica", "FS-FileServer")
 _HIGH_PRIORITY = 3000
 _MAX_VOLUME_GB, _MAX_VOLUME_GB_2016 = 64 * 1024, 32 * 1024
 
@@ -157,7 +160,8 @@ class ClusterValues(ClusterScope):
         cluster = ["Failover-Clustering"] if self.clustered else []
         paths = ["Multipath-IO"] if self.storage in BLOCK_STORAGE else []
         bridging = ["Data-Center-Bridging"] if self.has_task("set-up-dcb") else []
-        return ["Hyper-V", *cluster, *paths, *bridging]
+        replica = STORAGE_REPLICA_FEATURES if self.log_volumes_gb else ()
+        return ["Hyper-V", *cluster, *paths, *bridging, *replica]
 
     def _host_hardware_values(self) -> Values:
         host = self.cluster.host
@@ -232,13 +236,22 @@ class ClusterValues(ClusterScope):
     def usable_capacity_gb(self) -> int | None:
         """The usable size of the hosts' volumes together, or None if it is unknown.
 
-        The LUNs of guest clusters come out of the array first; the rest divides evenly.
+        The LUNs of guest clusters and the log volumes come out first; the rest divides evenly.
         """
         usable = (self.cluster.storage.usable_bytes or 0) // GIB
-        if taken := sum(guests.gb_beside_host_volumes for guests in self.guest_clusters):
+        of_guests = sum(guests.gb_beside_host_volumes for guests in self.guest_clusters)
+        if taken := of_guests + sum(self.log_volumes_gb):
             usable = max(0, usable - taken)
             usable -= usable % len(self.host_numbers)
         return usable or None
+
+    @cached_property
+    def log_volumes_gb(self) -> list[int]:
+        """The least size of each data volume's log volume; empty without Storage Replica."""
+        if not runs_storage_replica(self.blueprint, self.cluster):
+            return []
+        least = figure("storage-replica-needs-ports-and-matching-disks", "log_gb")
+        return [least] * (self.scripted_volume_count or 1)
 
     @property
     def _max_volume_gb(self) -> int:
@@ -259,7 +272,8 @@ class ClusterValues(ClusterScope):
             return 0
         if self.storage != "s2d":
             return hosts
-        per_host = -(-(self.usable_capacity_gb or 1) // (hosts * self._max_volume_gb))
+        pool_gb = (storage.usable_bytes or 0) // GIB
+        per_host = -(-(pool_gb or 1) // (hosts * self._max_volume_gb))
         return hosts * per_host if storage.resiliency in _RESILIENCIES else 0
 
     def largest_volume_gb_if_several(self, volumes: Sequence[Values]) -> int | None:

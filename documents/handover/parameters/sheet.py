@@ -366,6 +366,10 @@ class _ParameterWorkbook:
             use = Cell(self.text("handover.volume.machines"))
             for _ in range(count or 1):
                 yield [label, use, name, size, *decided, lun, *self.room]
+            use = Cell(self.text("handover.volume.log"))
+            lun = _NOTHING if values.storage == "s2d" else self.fill
+            for gb in values.log_volumes_gb:
+                yield [label, use, self.fill, Cell(gb), *[_NOTHING] * 3, lun, *self.room]
             for guests in values.guest_clusters:
                 yield from ([label, *cells, *self.room] for cells in self._guest_disk_cells(guests))
 

@@ -42,14 +42,15 @@ def host_ports_to_smb_storage(cluster: Cluster) -> tuple[Port, ...]:
     )
 
 
-def storage_replica_path(blueprint: Blueprint, cluster: Cluster) -> ReplicaPath | None:
-    """Return the network path of a cluster's Storage Replica traffic.
+def runs_storage_replica(blueprint: Blueprint, cluster: Cluster) -> bool:
+    """Return whether the hosts of a cluster send or receive volumes with Storage Replica."""
+    return cluster.storage.is_replicated_by_hosts or bool(
+        _storage_replica_partner_sites(blueprint, cluster)
+    )
 
-    Return None without Storage Replica or without a network for it. Between two buildings the
-    traffic prefers the cluster network. It takes the management network if each building has an S2D
-    pool, or if it goes to another cluster, since only that network has a gateway.
-    """
-    partners = {
+
+def _storage_replica_partner_sites(blueprint: Blueprint, cluster: Cluster) -> set[str]:
+    return {
         blueprint.clusters[end].site
         for workload in blueprint.workloads.values()
         if (copy := workload.copy)
@@ -58,6 +59,16 @@ def storage_replica_path(blueprint: Blueprint, cluster: Cluster) -> ReplicaPath 
         if cluster.name in (copy.source, copy.target)
         for end in {copy.source, copy.target} - {cluster.name}
     }
+
+
+def storage_replica_path(blueprint: Blueprint, cluster: Cluster) -> ReplicaPath | None:
+    """Return the network path of a cluster's Storage Replica traffic.
+
+    Return None without Storage Replica or without a network for it. Between two buildings the
+    traffic prefers the cluster network. It takes the management network if each building has an S2D
+    pool, or if it goes to another cluster, since only that network has a gateway.
+    """
+    partners = _storage_replica_partner_sites(blueprint, cluster)
     stretched = cluster.storage.is_replicated_by_hosts
     if not (partners or stretched):
         return None

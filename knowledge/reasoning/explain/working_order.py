@@ -69,6 +69,8 @@ _PREFIXES: tuple[tuple[str, str], ...] = (
     ("delegate-migrations", "cluster"),
     ("keep-smb-on-cluster-networks", "cluster"),
     ("disable-netft-filter", "cluster"),
+    ("plan-access-between-clusters", "copies"),
+    ("encrypt-the-copy", "copies"),
     ("encrypt-", "cluster"),
     ("set-load-balancing", "cluster"),
     ("set-dynamic-optimization", "cluster"),

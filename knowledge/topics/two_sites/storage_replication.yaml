@@ -174,6 +174,7 @@
   applies: {host: ">=2016"}
   strength: required
   certainty: stated
+  values: {log_gb: 10}
   checked: 2026-12-25
 
 - id: asynchronous-disks-of-2016-move-by-a-cmdlet

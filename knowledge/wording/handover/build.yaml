@@ -145,6 +145,18 @@ manual.two-storages: {en: Storage at both locations, ja: 2 拠点のストレー
 manual.two-storages.text:
   en: No script builds this storage. Create the volumes of the parameter sheet, and the replication between the two locations.
   ja: このストレージを構築するスクリプトはありません。パラメーターシートのボリュームを作成し、2 拠点間の複製を構成します。
+manual.add-storage-replica:
+  en: "Add Storage Replica to the existing hosts"
+  ja: "既存ホストへの記憶域レプリカの追加"
+manual.add-storage-replica.text:
+  en: "On each host that lacks it, run `Install-WindowsFeature {features} -IncludeManagementTools` and restart. Take one host at a time, and move or shut down its VMs first."
+  ja: "未導入の各ホストで `Install-WindowsFeature {features} -IncludeManagementTools` を実行し、再起動します。仮想マシンを移動または停止してから、1 台ずつ実施してください。"
+manual.log-volumes:
+  en: "Log volumes for Storage Replica"
+  ja: "記憶域レプリカのログ用ボリューム"
+manual.log-volumes.text:
+  en: "Unless they exist, create the log volumes of the parameter sheet on flash: one on each side for every replicated volume. Their size is a minimum; take any more from the data volumes. Before you create those, give each replicated volume and its partner the same size in the sheet. The receiving volume cannot be used, so VMs that run on that side need another one."
+  ja: "未作成の場合は、パラメーターシートのログ用ボリュームをフラッシュ ストレージ上に作成します。複製するボリュームごとに、両側に 1 つずつ必要です。記載の容量は最小値で、増やす分はデータ用ボリュームから差し引きます。データ用ボリュームは、シートで複製元と複製先の容量をそろえてから作成します。複製先のボリュームは使用できないため、複製先で稼働する仮想マシンは別のボリュームに配置してください。"
 manual.expanding-disks: {en: Use dynamically expanding disks and monitor the free space, ja: 容量可変ディスクの使用と空き領域の監視}
 manual.expanding-disks.text:
   en: "The volumes are sized by the space in use: at full size the disks would take {excess} GB more. Convert and create them as dynamically expanding VHDX, except shared disks and those of guest clusters and Exchange. `Get-VM | Get-VMHardDiskDrive | Get-VHD` shows the type of each. Set an alert on the free space of every volume before the first VM moves."

@@ -91,6 +91,7 @@ column.owner: {en: Owner, ja: 担当者}
 column.due: {en: Due, ja: 期限}
 
 volume.witness: {en: Disk witness, ja: ディスク監視}
+volume.log: {en: Storage Replica log, ja: 記憶域レプリカのログ}
 volume.machines: {en: Virtual machines, ja: 仮想マシン}
 item.domain: {en: Domain, ja: ドメイン}
 item.organizational-unit:

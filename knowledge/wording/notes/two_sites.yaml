@@ -186,9 +186,9 @@ task.copy-by-dfs-replication:
   en: Add both file servers to a replication group, monitor the backlog, and let users work on only one of the two.
   ja: 両方のファイル サーバーをレプリケーション グループに追加し、バックログを監視する。利用者には、一方のサーバーだけを使用させる。
 task.copy-by-storage-replica:
-  name: {en: Set up Storage Replica between the sites, ja: サイト間の記憶域レプリカの構成}
-  en: Provide a partner volume and a log volume at the other site for each replicated volume, and check which edition is needed. Rehearse starting the VMs there.
-  ja: レプリケートするボリュームごとに、もう一方のサイトにレプリケーション先とログ用のボリュームを用意する。必要なエディションも確認する。もう一方のサイトで仮想マシンを起動する訓練を行う。
+  name: {en: Prepare Storage Replica between the sites, ja: サイト間の記憶域レプリカの準備}
+  en: Each replicated volume needs a partner of the same size at the other site, and a log volume on both sides. Test them with `Test-SRTopology`, and check which edition is needed. Once replication runs, rehearse starting the VMs there.
+  ja: レプリケートするボリュームごとに、同じ容量の複製先と、両側のログ用ボリュームが必要である。`Test-SRTopology` で検証し、必要なエディションも確認する。レプリケーションの開始後に、もう一方のサイトで仮想マシンを起動する訓練を行う。
 task.copy-by-array-replication:
   name: {en: Set up replication between the arrays, ja: 筐体間ミラーの構成}
   en: Ask the vendor for the requirements of replication between the arrays. Document how the volumes are brought online and the VMs started at the other site.
