@@ -31,8 +31,8 @@ def _step_texts_with_subject_names(site: ClusterValues) -> Iterator[tuple[str, s
     for workload in site.workloads:
         if group := guest_cluster_quorum_text(workload, language):
             yield text("handover.manual.group", group=group), workload.name
-        if workload.offsite:
-            yield text(f"task.copy-by-{workload.offsite.kind}"), workload.name
+        if (copy := workload.offsite) and not site.has_task(f"copy-by-{copy.kind}", workload.name):
+            yield text(f"task.copy-by-{copy.kind}"), workload.name
         if workload.copy and not workload.copy.certain:
             yield text("handover.manual.copy-open"), workload.name
 

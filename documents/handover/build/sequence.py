@@ -104,6 +104,7 @@ _TASK_SLOTS = {
         "set-replica-network-role",
     ),
     "before-copies": (
+        "copy-by-azure-site-recovery",
         "copy-by-storage-replica",
         "plan-access-between-clusters",
         "encrypt-the-copy",

@@ -346,8 +346,8 @@ finding.back-up-the-running-machine:
   ja: 稼働中の仮想マシンをバックアップする。レプリカのバックアップはクラッシュ整合性にとどまり、変更の適用中は失敗する。
 task.copy-by-azure-site-recovery:
   name: {en: Set up Azure Site Recovery, ja: Azure Site Recovery の構成}
-  en: Create a vault, a storage account and a virtual network in one Azure region, and register all hosts of a cluster with the same vault. Make sure that this network reaches users and the systems recovered elsewhere. Time a test failover.
-  ja: Azure の同じリージョンに、コンテナー、ストレージ アカウント、仮想ネットワークを作成し、クラスターの全ホストを同じコンテナーに登録する。この仮想ネットワークから、利用者や別の場所で復旧するシステムと通信できるようにする。テスト フェールオーバーで所要時間を測定する。
+  en: Create a vault, a storage account and a virtual network in one Azure region, and register all hosts of a cluster with the same vault. Make sure that this network reaches users and the systems recovered elsewhere. For a domain, set its DNS servers to domain controllers that will run after a failover. Once replication runs, time a test failover.
+  ja: Azure の同じリージョンに、コンテナー、ストレージ アカウント、仮想ネットワークを作成し、クラスターの全ホストを同じコンテナーに登録する。この仮想ネットワークから、利用者や別の場所で復旧するシステムと通信できるようにする。ドメインがある場合は、フェールオーバー後に稼働するドメイン コントローラーを、仮想ネットワークの DNS サーバーに指定する。レプリケーションの開始後に、テスト フェールオーバーで所要時間を測定する。
 task.copy-by-backup-restore:
   name: {en: Prepare the restore from the off-site backup, ja: 遠隔地バックアップからの復元の準備}
   en: Keep the backups with their catalogue and keys away from the site, and arrange for replacement hosts. Restore the systems with the shortest RTO first, together with what they depend on. Time a test restore.
