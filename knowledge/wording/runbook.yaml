@@ -3,7 +3,7 @@ title:
   en: "Runbook"
   ja: "障害対応手順書"
 use.rehearse:
-  en: "**Rehearse this runbook** before production and after each change; it has not been run on your systems. Keep off site a printout, the build plan and the administrator passwords: local and, for a domain, those of the domain and of DSRM."
+  en: "**Rehearse this runbook** before production and after each change; it has not been run on your systems. Keep a printout, the build plan and the administrator passwords (local, and any for the domain and DSRM) off site."
   ja: "本書は実機では未検証です。本番稼働前と構成変更後に、**必ず訓練してください**。印刷した本書、構築手順書、管理者のパスワード (ローカルのほか、ドメインがある場合はドメインと DSRM) は、サイトの外に保管します。"
 use.names:
   en: "Fill in each `<…>` and blank beforehand. Run commands as an administrator, line by line, and stop at an error."
@@ -160,10 +160,10 @@ failback.hold:
   en: "Shut down **all** old VMs on the repaired hosts, disconnect their network adapters, and turn off their automatic start (on a cluster, role priority No Auto Start). Save any data that was never replicated. Only then reconnect the hosts."
   ja: "修理したホストの旧仮想マシンを**すべて**停止し、仮想 NIC を切断して、自動起動を無効にします (クラスターでは役割の優先度を「自動的に起動しない」に設定)。未転送のデータを退避してから、ホストを再接続します。"
 failback.directory:
-  en: "Never reconnect an old domain controller, virtual or physical, after a forest recovery, if its roles were seized or its metadata removed, or if it was off beyond the tombstone lifetime. Reinstall it."
+  en: "Keep an old domain controller disconnected and reinstall it, whether virtual or physical, in any of these cases: the forest was recovered, its roles were seized, its metadata was removed, or it was off beyond the tombstone lifetime."
   ja: "フォレストの回復、役割の強制移行、メタデータの削除のいずれかを行った場合や、廃棄 (tombstone) の有効期間を超えて停止した場合、該当する旧ドメイン コントローラーは再接続せずに再構築します。物理サーバーも同様です。"
 failback.order:
-  en: "Fail back stage by stage. Keep each old VM off the network until its section connects it; connect and start one that nothing has replaced in its own stage. At the end, change automatic start, DNS and backups back and check replication."
+  en: "Fail back stage by stage. Keep each old VM off the network until its section connects it. If a VM was neither failed over nor restored, connect and start it in its stage. At the end, change automatic start, DNS and backups back and check replication."
   ja: "起動順に切り戻します。旧仮想マシンは、該当する節で指示があるまでネットワークに接続しません。切り替えも復元もしなかったものは、その起動順で接続して起動します。最後に、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"
 step.replica.select:
   en: "On each host at {target}, select the VMs of the current stage and check the list. Leave out any whose original still runs."

@@ -155,8 +155,8 @@ manual.log-volumes:
   en: "Log volumes for Storage Replica"
   ja: "記憶域レプリカのログ用ボリューム"
 manual.log-volumes.text:
-  en: "Unless they exist, create the log volumes of the parameter sheet on flash: one on each side for every replicated volume. Their size is a minimum; take any more from the data volumes. Before you create those, give each replicated volume and its partner the same size in the sheet. The receiving volume cannot be used, so VMs that run on that side need another one."
-  ja: "未作成の場合は、パラメーターシートのログ用ボリュームをフラッシュ ストレージ上に作成します。複製するボリュームごとに、両側に 1 つずつ必要です。記載の容量は最小値で、増やす分はデータ用ボリュームから差し引きます。データ用ボリュームは、シートで複製元と複製先の容量をそろえてから作成します。複製先のボリュームは使用できないため、複製先で稼働する仮想マシンは別のボリュームに配置してください。"
+  en: "Unless they exist, create the log volumes of the parameter sheet on flash: one on each side for every replicated volume. Their size is a minimum; take any more from the data volumes. Each replicated volume and its partner must get the same size; for S2D, enter it in the sheet and create this plan again. The receiving volume cannot be used, so VMs that run on that side need another one."
+  ja: "未作成の場合は、パラメーターシートのログ用ボリュームをフラッシュ ストレージ上に作成します。複製するボリュームごとに、両側に 1 つずつ必要です。記載の容量は最小値で、増やす分はデータ用ボリュームから差し引きます。データ用ボリュームは、複製元と複製先で同じ容量にします (S2D では、シートに記入して本書を作成し直します)。複製先のボリュームは使用できないため、複製先で稼働する仮想マシンは別のボリュームに配置してください。"
 manual.expanding-disks: {en: Use dynamically expanding disks and monitor the free space, ja: 容量可変ディスクの使用と空き領域の監視}
 manual.expanding-disks.text:
   en: "The volumes are sized by the space in use: at full size the disks would take {excess} GB more. Convert and create them as dynamically expanding VHDX, except shared disks and those of guest clusters and Exchange. `Get-VM | Get-VMHardDiskDrive | Get-VHD` shows the type of each. Set an alert on the free space of every volume before the first VM moves."
