@@ -284,7 +284,7 @@ def _planned_change_steps_if_first_cluster(cluster: ClusterValues) -> Iterator[E
 
 
 def _steps_for_data_exceeding_one_volume(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
-    """Yield a manual step if the largest VM, or all Hyper-V replicas together, exceed one volume."""
+    """Yield a manual step if the largest VM, or all Hyper-V replicas together, exceed a volume."""
     volume_gb = cluster.largest_volume_gb_if_several(values["Volumes"])
     by_script = {workload.name for workload, _ in cluster.replication.copies}
     disks = [

@@ -80,7 +80,11 @@
       nothing of guest_layer of SQL: not-applicable
       hyper-v-replica of second_copy of SQL: not-supported
       application of second_copy of SQL: suitable
-    tasks: [set-up-own-copy of SQL]
+    tasks:
+      - set-up-own-copy of SQL
+      - prepare-availability-group of SQL
+      - copy-sql-logins-and-jobs of SQL
+      - set-up-group-over-two-sites of SQL
     conflicts: [sql-replica-standalone-only over sql-replica-needs-configuration of SQL by edition]
 
 - name: An availability group keeps its own copy at the other site and must not be replicated on top.
