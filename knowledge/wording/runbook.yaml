@@ -125,7 +125,7 @@ failover.fence:
   ja: "障害が発生したホストは、復電後も電源を切るか、ネットワークから切り離しておきます。同じシステムを両側で稼働させないでください。"
 failover.directory:
   en: "If no domain controller is left running, fail over the replicated ones before any other system, and check them with `net share` and `dcdiag`. If none shares SYSVOL, make SYSVOL authoritative on one of them only. Seize the operations master roles of controllers that will not return, and remove their metadata. The [forest recovery guide]({guide}) has these procedures. Point the DNS settings of the other servers at a working controller."
-  ja: "稼働中のドメイン コントローラーが残っていない場合は、他のシステムより先にそのレプリカへ切り替え、`net share` と `dcdiag` で確認します。どのサーバーでも SYSVOL が共有されていなければ、1 台だけで SYSVOL の権限のある同期を実行します。復旧しないドメイン コントローラーは、操作マスターの役割を強制移行し、メタデータを削除します。各操作は、[フォレスト回復ガイド]({guide})に従います。他のサーバーの DNS 設定には、復旧したドメイン コントローラーを指定します。"
+  ja: "稼働中のドメイン コントローラーが残っていない場合は、他のシステムより先にそのレプリカへ切り替え、`net share` と `dcdiag` で確認します。どのサーバーでも SYSVOL が共有されていなければ、1 台だけで SYSVOL の権限のある同期を実行します。復旧しないドメイン コントローラーは、操作マスターの役割を強制移行し、メタデータを削除します。各操作は、[フォレスト回復ガイド]({guide}) に従います。他のサーバーの DNS 設定には、復旧したドメイン コントローラーを指定します。"
 failover.order:
   en: "Work through the table stage by stage, using the section named. Skip what is already running."
   ja: "下表の起動順に、「手順」欄の節を実施します。すでに稼働しているシステムは対象外です。"
@@ -255,7 +255,7 @@ step.backup.connect:
   ja: "代替ホストを手配します。ドメインに参加していないサーバーにバックアップ製品を導入し、バックアップに接続します (資格情報と暗号化キーが必要)。"
 step.backup.directory:
   en: "If no domain controller has survived, recover one first, because the build plan needs the domain. Set up a temporary standalone Hyper-V host by hand, outside the domain, and restore the controller there by the [forest recovery guide]({guide}). Then connect it to the hosts' network as their DNS server, and keep it running until the new hosts have a controller."
-  ja: "ホストの構築にはドメインが必要なため、ドメイン コントローラーが残っていない場合は、先に 1 台を復旧します。ドメインに参加しない仮設の Hyper-V ホストを手作業で用意し、[フォレスト回復ガイド]({guide})に従って復元します。復元後はホストのネットワークに接続して DNS サーバーに指定し、代替ホスト上にドメイン コントローラーを用意するまで稼働させます。"
+  ja: "ホストの構築にはドメインが必要なため、ドメイン コントローラーが残っていない場合は、先に 1 台を復旧します。ドメインに参加しない仮設の Hyper-V ホストを手作業で用意し、[フォレスト回復ガイド]({guide}) に従って復元します。復元後はホストのネットワークに接続して DNS サーバーに指定し、代替ホスト上にドメイン コントローラーを用意するまで稼働させます。"
 step.backup.hosts:
   en: "Set up the replacement hosts by the build plan, and stop before it creates the VMs. To reuse the name of a cluster in a domain, first disable its old computer account."
   ja: "構築手順書に従い、仮想マシンを作成する手前まで代替ホストを構築します。ドメインで以前のクラスター名を再利用する場合は、先にそのコンピューター アカウントを無効にします。"
@@ -323,7 +323,7 @@ restore.vms:
   ja: "バックアップ製品で、被害前の最新の世代を選択します。元のデータは上書きせず、隔離したネットワークへ 5 章の起動順に復元します。"
 restore.directory:
   en: "If a sound domain controller is left, replace damaged ones by installing new ones, not by restoring them. Otherwise recover one before any other system, by the [forest recovery guide]({guide})."
-  ja: "正常なドメイン コントローラーが残っていれば、被害を受けたものは復元せず、新規に構築します。残っていなければ、[フォレスト回復ガイド]({guide})に従い、他のシステムより先に 1 台を復旧します。"
+  ja: "正常なドメイン コントローラーが残っていれば、被害を受けたものは復元せず、新規に構築します。残っていなければ、[フォレスト回復ガイド]({guide}) に従い、他のシステムより先に 1 台を復旧します。"
 restore.shared:
   en: "{shared}: restore the shared data from the backup made inside the guests."
   ja: "{shared}: 共有データは、ゲスト内で取得したバックアップから復元します。"
