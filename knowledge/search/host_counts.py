@@ -25,7 +25,7 @@ from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.capacity.limits import CLUSTER
 from knowledge.guidance import figure
 from knowledge.search.changes import changes_at_site, design_with_changes
-from knowledge.search.cures import firm_warnings
+from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.host_sizing.local_disks import hosts_needed_for_local_disks
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.hosts_to_buy import MEDIA
