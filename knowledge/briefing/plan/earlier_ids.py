@@ -14,10 +14,20 @@ from hashlib import sha256
 from itertools import chain, islice
 from operator import getitem, or_
 
+from facts.sections.own_words import topic_of_id
+from knowledge.advice import Advice
+from knowledge.briefing.decision_kinds import CURED_TOPICS, Missed, Refused, Remedy
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.causes import (
+    causes_of,
+    facts_of_missed_row,
+    missed_decision,
+    with_remedies,
+)
 from knowledge.estate.assessment.causes import LACK_OF_ROOM
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.planning.build import blueprint_of
 
 _MAX_SETS = 70_000
 """The checksum has 32 bits, so a wrong set matches in about one of 60,000 searches."""
@@ -46,6 +56,35 @@ _COST_BY_KIND = {
     "workload": 5,
 }
 """The more often a kind of class explains a decision of those releases, the less it costs."""
+
+
+def decision_behind_id(
+    advice: Advice, decision_id: str, listed: Sequence[Refused | Missed] = ()
+) -> Refused | Missed | None:
+    """Return the decision on exactly the faults that an id stood for; None if they have changed."""
+    if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
+        return None
+    causes = causes_of(advice)
+    groups = [own.rows for cause in causes if isinstance(cause, Missed) for own in cause.remedies]
+    facts_by_row = {row: facts_of_missed_row(row) for rows in groups for row in rows}
+    refusals = [cause for cause in causes if isinstance(cause, Refused)]
+    if unchanged := next((own for own in refusals if own.id == decision_id), None):
+        return unchanged
+    for refusal in refusals if topic == "refused" else [None]:
+        found = rows_behind_id(
+            decision_id,
+            facts_by_row,
+            fixed_facts=refusal.facts if refusal else (),
+            known_groups=[own.rows for own in (*listed, *causes)],
+            blueprint=blueprint_of(advice),
+        )
+        if covered := set(found or ()):
+            parts = (tuple(row for row in rows if row in covered) for rows in groups)
+            remedies = [Remedy(rows, None) for rows in parts if rows]
+            if refusal is None:
+                return missed_decision(advice, remedies)
+            return with_remedies(advice, refusal, [*refusal.remedies, *remedies])
+    return None
 
 
 def rows_behind_id(
