@@ -93,6 +93,11 @@ SITE_ALONE = (
     "daily_change_percent",
 )
 """Questions about a site that affect no workload."""
+_OWN_COPIES = (
+    ("sql-server", "log-shipping", "log-shipping"),
+    ("file-server", "multi-master", "dfs-replication"),
+)
+"""Products and deployments, with the preferred copy that only names their own replication."""
 Focus = Mapping[str, PlannedCluster]
 """The cluster that the rules judge, by its site."""
 OVERRIDDEN = "overridden_"
@@ -342,6 +347,9 @@ def _resolve_workload_answers(
     for key in workload.assumed:
         if workload.is_assumed(key) and answers[key].status == GIVEN:
             answers[key] = replace(answers[key], status=ASSUMED, preset=True)
+    wish = answers["wishes.second_copy"]
+    if (answers["product"].value, answers["deployment"].value, wish.value) in _OWN_COPIES:
+        answers["wishes.second_copy"] = replace(wish, value="application")
     return answers
 
 

@@ -62,6 +62,8 @@ def _displaced_wishes(advice: Advice) -> Iterator[Unfollowed]:
             if question not in _TOPICS or answer == "none":
                 continue
             decision, option = advice.decision(_TOPICS[question], entity.name), str(answer)
+            if decision.topic == "second_copy" and decision.wish:
+                option = decision.wish  # the answer may only name the deployment's own copy
             if (decision.id, option) not in refused and not _is_wish_followed(
                 advice, decision, option
             ):
