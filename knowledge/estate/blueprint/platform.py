@@ -40,6 +40,8 @@ class Site:
     """The names of the site's two locations, each empty unless it is stated."""
     backup: Backup = field(default_factory=Backup)
     host_prefix: str = "HV"
+    hosts_are_controllers: bool = False
+    hosts_in_several_domains: bool = False
 
     def host_name(self, number: int) -> str:
         """Return the name of one of the site's hosts in drawings and tables."""

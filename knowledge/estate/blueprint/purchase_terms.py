@@ -79,6 +79,8 @@ class PurchaseTerms:
     prices: Prices = field(default_factory=dict)
     typical_sizes: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     releases: Mapping[str, ProductRelease] = field(default_factory=dict)
+    host_models: str = field(default="", compare=False, repr=False)
+    """The design's own catalogue of servers as it is answered; empty for the built-in one."""
 
     @property
     def workloads_with_only_default_sizes(self) -> frozenset[str]:

@@ -280,6 +280,8 @@ def _build_site(advice: Advice, name: str, role: str, host_prefix: str) -> Site:
             for kind, group in shared_ports_by_network_kind(advice, name).items()
         ),
         outside_controller=answers[LOCAL_CONTROLLER].value in BESIDE_HOSTS,
+        hosts_are_controllers=answers["host_roles"].value == "domain-controller",
+        hosts_in_several_domains=answers["host_trust"].value in ("trusted", "untrusted"),
         workgroup_hosts=answers["host_trust"].value == "workgroup",
         buildings=tuple(
             str(answers[key].value) if answers[key].status == GIVEN else ""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 
+from facts import host_catalogue
 from facts.answers import GIVEN, Answer
 from facts.environments import ENVIRONMENT
 from facts.kinds.copy_kinds import CopyTrait
@@ -40,6 +41,7 @@ def with_purchase_terms_and_host_editions(blueprint: Blueprint, advice: Advice) 
     full_groups = set(groups_whose_dependants_need_enterprise(blueprint))
     assured = answers.design["software_assurance.windows"].value == "yes"
     terms = PurchaseTerms(
+        host_models=str(advice.design.answers.get(host_catalogue.QUESTION, "")),
         windows_assurance=assured,
         sql_assurance=answers.design["software_assurance.sql"].value != "no",
         sites={
