@@ -67,7 +67,7 @@ def answers_worth_proposing(
             for value in values
             if _is_change_in_wanted_direction(question, present, value, wanted)
         ]
-    return [value for value in values if value in wanted]
+    return [value for value in wanted if value in values]
 
 
 def _index_of_release(question: Question, present: Value) -> int:

@@ -1,7 +1,7 @@
 # What an architect would change an answer to for the sake of an option: some words, or for numbers
 # `more` or `less` than now, for releases `later`. Nobody makes a host a domain controller, or takes
 # a storage system away, so that something else becomes possible. A question that is not named here
-# may have any other answer.
+# may have any other answer. Words are tried in the order listed.
 design:
   replication_encryption: ["no"]
   house_rules.combined_clustering: [allow]
@@ -21,7 +21,7 @@ site:
   shared_storage.smb3: ["yes"]
   shared_storage.s2d: ["yes"]
   witness.two_places: ["yes"]
-  places.replication: [array, storage-replica, array-asynchronous, storage-replica-asynchronous]
+  places.replication: [array, array-asynchronous, storage-replica, storage-replica-asynchronous]
   shared_storage.virtual-san: []
   virtual_san.arbiter: [outside]
   places.arbiter: [third-place]
@@ -39,7 +39,7 @@ site:
   smb3.user_shares: ["no"]
   s2d.attachment: [pass-through]
   s2d.alike: ["yes"]
-  s2d.media: [all-flash, hdd-and-cache]
+  s2d.media: [hdd-and-cache, all-flash]
   s2d.drives: more
   s2d.drive_gb: more
   s2d.network: [from-10, rdma-25]

@@ -21,6 +21,7 @@ from knowledge.search.cures import MAX_TRIALS
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.shared_causes import strictest_change_per_answer
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
+from knowledge.search.what_if.cluster_blockers import loses_only_controller
 
 _Edit = TypeVar("_Edit", bound=Edit)
 
@@ -39,6 +40,8 @@ def without_needless_changes(advice: Advice, decision: Refused | Missed, fix: Ch
 def _is_as_good(advice: Advice, shorter: Choice, fix: Choice) -> bool:
     trial, whole = (advice_after_choice(advice, own) for own in (shorter, fix))
     results = assessment_of(whole), assessment_of(trial)
+    if loses_only_controller(assessment_of(advice).blueprint, results[1].blueprint):
+        return False
     asks_less = not fix.is_concession and (
         shorter.is_concession
         or drops_a_requirement(*results)

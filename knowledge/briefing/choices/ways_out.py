@@ -19,6 +19,7 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
+from knowledge.search.change_builders import Changes
 from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
@@ -33,6 +34,11 @@ from knowledge.search.trials import (
     worse_than,
 )
 from knowledge.search.weakening import requirement_key, sites_narrowed_to_building_loss
+from knowledge.search.what_if.cluster_blockers import (
+    changes_unblocking_cluster,
+    replacement_controllers,
+)
+from knowledge.search.what_if.mending import changes_mending_storage
 from knowledge.search.what_if.refusals import root_cause_obstacles, search_way_out
 from knowledge.tables.choices import LATEST, ways_out_by_finding
 from knowledge.tables.product_lifecycle import is_product_release_ending
@@ -57,6 +63,7 @@ def untried_ways_out(
         places = places_in_design(advice.design)
         obstacles.sort(key=lambda own: places.get((own.subject, own.name), 0))
     first_changes = chain(
+        _unblocked_clusters(advice, decision),
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
         _declared_ways(advice, decision),
         _second_standalone_hosts(advice, decision),
@@ -83,6 +90,15 @@ def _single_hosts_to_leave(advice: Advice, decision: Refused | Missed) -> list[s
         if row.workload in decision.workloads
     )
     return sorted({cluster.site for cluster in stuck if cluster.hosts == 1})
+
+
+def _unblocked_clusters(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield a second host, together with the removal of what would keep the two from clustering."""
+    blueprint, changes = blueprint_of(advice), Changes()
+    for site in _single_hosts_to_leave(advice, decision):
+        if unblocking := changes_unblocking_cluster(blueprint, blueprint.clusters_at(site)[0]):
+            changes |= unblocking | dict(changes_at_site(site, {"host_count": 2}))
+    yield tuple(changes.items())
 
 
 def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
@@ -228,6 +244,11 @@ def _candidates(
         ways = (_declared_way(advice, obstacle.option, obstacle.subject, name) for name in names)
         yield tuple(dict(chain.from_iterable(ways)).items())
         return
+    blueprint = blueprint_of(advice)
+    if search and refused.topic in ("platform", "host_storage"):
+        yield tuple(
+            edit for site in names for edit in changes_mending_storage(advice, site).items()
+        )
     for edits in _changes_for_option(advice, refused, obstacle) if search else ():
         for_all = {}
         for point, value in edits:
@@ -235,7 +256,7 @@ def _candidates(
                 for_all.update({replace(point, names=(name,)): value for name in names})
             else:
                 for_all[point] = value
-        yield tuple(for_all.items())
+        yield (*for_all.items(), *replacement_controllers(blueprint, for_all).items())
 
 
 def _changes_for_option(
