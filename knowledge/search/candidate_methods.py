@@ -23,9 +23,11 @@ from knowledge.search.methods.designs import (
     chosen_method,
     design_preferring_method,
 )
+from knowledge.search.methods.new_site import upgrade_for_new_site
 from knowledge.search.methods.rows import Method, verdict_of_objection
 from knowledge.search.methods.table import OFFERED, MethodTable, method_table
 from knowledge.search.methods.unblocking import ways_out_for_method
+from knowledge.search.what_if.cluster_blockers import replacement_controllers
 from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
 from knowledge.terms import BARRING, Verdict
 
@@ -113,6 +115,7 @@ class MethodUse:
                 row.event,
                 row.id,
                 new_site,
+                as_of=after.as_of,
                 other=other,
             )
             design = replace(change.design, proposed=proposed)
@@ -174,8 +177,22 @@ def _is_too_urgent_for_an_operator(workload: Workload, target: Row) -> bool:
     return target.required < by_hand and workload.product != CONTROLLER
 
 
+def _with_implied_needs(use: MethodUse) -> MethodUse:
+    """Add the upgrade that a new site needs, and a successor for a host that is a controller."""
+    table, advice = use.table, use.table.advice
+    more = tuple(replacement_controllers(blueprint_of(advice), dict(use.needs)).items())
+    if use.row.adds.site:
+        home = design_with_changes(advice.design, use.needs).site(table.workload.site)
+        more += upgrade_for_new_site(home, advice.as_of)
+    if not more:
+        return use
+    needs = tuple(dict((*use.needs, *more)).items())
+    return MethodUse(table, table.row_after_changes(use.row, needs), needs)
+
+
 def _sorted_methods_meeting_target(uses: Iterable[MethodUse], target: Row) -> list[MethodUse]:
-    meeting = [use for use in uses if _meets_target_given_enough_capacity(use, target)]
+    complete = map(_with_implied_needs, uses)
+    meeting = [use for use in complete if _meets_target_given_enough_capacity(use, target)]
     return sorted(meeting, key=lambda use: (not use.row.is_viable, use.effort))
 
 

@@ -111,7 +111,14 @@ def _designs_and_options_to_try(
         else (OtherEventHandling.OPEN, OtherEventHandling.KEPT)
     ):
         change = design_preferring_method(
-            design, blueprint, table.name, method.event, method.id, table.new_site, other=other
+            design,
+            blueprint,
+            table.name,
+            method.event,
+            method.id,
+            table.new_site,
+            as_of=table.advice.as_of,
+            other=other,
         )
         if change.names == (table.name,):
             yield change.design, taken

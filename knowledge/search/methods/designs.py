@@ -40,6 +40,7 @@ from knowledge.search.changes import (
     design_with_changes,
     with_edited_answers,
 )
+from knowledge.search.methods.new_site import new_recovery_site
 from knowledge.search.proposals.answers.deployments import (
     DEPLOYMENT,
     deployments_providing_method,
@@ -147,6 +148,7 @@ def design_preferring_method(
     method: str,
     new_site: str,
     *,
+    as_of: str,
     other: OtherEventHandling = OtherEventHandling.OPEN,
     trial: bool = False,
 ) -> MethodDesign:
@@ -182,7 +184,8 @@ def design_preferring_method(
             _edits_for_site_loss_method(design, entity, workload, method),
             ("second_copy",),
         )
-        design = _with_site_recovery_answers(design, blueprint, workload, method, new_site)
+        added = new_recovery_site(new_site, design.site(workload.site), as_of)
+        design = _with_site_recovery_answers(design, blueprint, workload, method, added)
         if method == BACKUP_RESTORE and _may_need_replica_for_host_failure(blueprint, workload):
             forced = []  # an override would take the backup alone
         if other is OtherEventHandling.KEPT:
@@ -379,7 +382,7 @@ def without_method_preferences(design: Design, workload: Workload, event: Event)
 
 
 def _with_site_recovery_answers(
-    design: Design, blueprint: Blueprint, workload: Workload, method: str, new_site: str
+    design: Design, blueprint: Blueprint, workload: Workload, method: str, new_site: Entity
 ) -> Design:
     """Return the design in which a workload and its providers must survive a site loss.
 
@@ -428,7 +431,7 @@ def _workload_and_providers_lost_with_site(
 
 
 def _find_or_add_copy_target_site(
-    design: Design, blueprint: Blueprint, workload: Workload, new_site: str
+    design: Design, blueprint: Blueprint, workload: Workload, new_site: Entity
 ) -> tuple[Design, str]:
     """Return the design and the site for a workload's copy; add a recovery site if needed."""
     stated = design.workload(workload.name).answers.get(TARGET, "none")
@@ -443,10 +446,8 @@ def _find_or_add_copy_target_site(
     if stated != "none" or reachable:
         best = min(reachable, key=lambda site: site.role != "dr").name if reachable else ""
         return design, best if stated == "none" else str(stated)
-    name = next(_claim_unused_names(new_site, {same_name(site.name) for site in design.sites}))
-    release = design.site(workload.site).answers.get("host_release", UNKNOWN)
-    site = Entity(name, {"role": "dr", "host_release": release})
-    return replace(design, sites=(*design.sites, site)), name
+    name = next(_claim_unused_names(new_site.name, {same_name(site.name) for site in design.sites}))
+    return replace(design, sites=(*design.sites, replace(new_site, name=name))), name
 
 
 def _split_into_single_servers(design: Design, workload: Entity) -> Iterator[Entity]:

@@ -301,7 +301,15 @@ class MethodTable:
         design, site = design_with_changes(base.design, changes), self.new_site
         blueprint = blueprint_of(base)
         return design_preferring_method(
-            design, blueprint, self.name, event, method, site, other=other, trial=trial
+            design,
+            blueprint,
+            self.name,
+            event,
+            method,
+            site,
+            as_of=base.as_of,
+            other=other,
+            trial=trial,
         )
 
     def _judge_method(self, event: Event, method: str) -> Method:
