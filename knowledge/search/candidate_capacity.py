@@ -7,33 +7,31 @@ from fractions import Fraction
 from math import ceil
 
 from facts.files.disk_space import GB_IN_TB, decimal_terabytes_to_whole_gb
-from facts.hosts.memory import FOR_MACHINES, INSTALLED
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT
-from knowledge.estate.blueprint.model import Cluster
-from knowledge.estate.capacity.configurations import (
-    memory_for_machines,
-    memory_gb_for_s2d_cache,
-    memory_to_install,
-)
+from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.capacity.replication import next_sold_mbps, speed_to_order
 from knowledge.estate.planning.offsite import BANDWIDTH
-from knowledge.search.change_builders import Changes, link_change, site_change
-from knowledge.search.changes import Point
+from knowledge.search.change_builders import (
+    Changes,
+    larger_figure_or_plan,
+    link_change,
+    site_change,
+)
+from knowledge.search.host_sizing.larger_hosts import (
+    changes_for_more_memory,
+    changes_for_oversized_vms,
+    memory_share_gb,
+)
+from knowledge.search.host_sizing.sold_sizes import SoldSizes
 from knowledge.tables.storage_space import GIB
-
-_CORE_STEP = 4
-"""Hosts have a multiple of this many cores."""
-_MEMORY_STEP_GB = 32
-"""Memory is added in multiples of this size."""
 
 
 def changes_for_missed_capacity(
     assessment: Assessment, cluster: Cluster, row: Row
 ) -> Iterator[Changes]:
     """Yield the alternative changes that add the resource which a row finds too small."""
-    values, hosts = dict(row.values), cluster.hosts or 0
+    values, blueprint = dict(row.values), assessment.blueprint
     if row.measure is Measure.BANDWIDTH and not row.link:
         yield site_change(cluster, BANDWIDTH, next_sold_mbps(row.required or 1))
     elif row.measure is Measure.BANDWIDTH:
@@ -44,15 +42,28 @@ def changes_for_missed_capacity(
             speed_to_order(assessment.blueprint, row.required or 1, *link.between),
         )
     elif row.measure is Measure.PROCESSORS:
-        yield site_change(cluster, "host_cores", round_up_to_orderable_cores(int(values["cores"])))
+        cores = SoldSizes(blueprint, cluster).cores(int(values["cores"]))
+        yield site_change(cluster, "host_cores", cores)
     elif row.measure is Measure.MEMORY:
-        if int(values["per_host"]) > (cluster.host.memory_gb or 0):
-            not_nearly_full = ceil(int(values["per_host"]) * 100 / (NEARLY_FULL_PERCENT - 1))
-            yield changes_for_more_memory(cluster, not_nearly_full)
-        more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
-        yield site_change(cluster, "host_count", hosts + more)
+        yield from _changes_for_missed_memory(blueprint, cluster, row)
     else:
         yield from _changes_for_more_space(assessment, cluster, int(values["with_reserve"]))
+
+
+def _changes_for_missed_memory(
+    blueprint: Blueprint, cluster: Cluster, row: Row
+) -> Iterator[Changes]:
+    """Yield larger hosts, then more hosts."""
+    values = dict(row.values)
+    if (per_host := int(values["per_host"])) > (cluster.host.memory_gb or 0):
+        # The room that a restart needs on each host is free memory already, so it gets no margin.
+        share = memory_share_gb(cluster, row.required or 0, int(values["left"]))
+        larger = changes_for_more_memory(blueprint, cluster, max(per_host, share))
+        for point, value in changes_for_oversized_vms(blueprint, cluster).items():
+            larger[point] = larger_figure_or_plan(value, larger.get(point, value))
+        yield larger
+    more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
+    yield site_change(cluster, "host_count", (cluster.hosts or 0) + more)
 
 
 def _changes_for_more_space(
@@ -72,31 +83,8 @@ def _changes_for_more_space(
     if storage.kind == "s2d" and 0 < pool_gb < needed_gb and host.drives and host.drive_gb:
         factor = needed_gb / pool_gb
         yield volumes | site_change(cluster, "s2d.drives", ceil(host.drives * factor))
-        yield volumes | site_change(cluster, "s2d.drive_gb", ceil(host.drive_gb * factor))
-
-
-def changes_for_more_memory(cluster: Cluster, for_machines_gb: int) -> Changes:
-    """Return the changes that give each host this much memory for VMs.
-
-    They change the memory figures that the design states: installed, left for VMs, or both.
-    """
-    host = cluster.host
-    if not host.stated_installed_gb:
-        return site_change(cluster, FOR_MACHINES, for_machines_gb)
-    cache = memory_gb_for_s2d_cache(host.total_drive_gb) if cluster.storage.cached else 0
-    available_gb = memory_for_machines(host.stated_installed_gb) - cache
-    changes: Changes = {}
-    if for_machines_gb > available_gb:
-        least = memory_to_install(for_machines_gb + cache)
-        changes |= site_change(cluster, INSTALLED, ceil(least / _MEMORY_STEP_GB) * _MEMORY_STEP_GB)
-    if host.memory_is_stated:
-        changes[Point("site", (cluster.site,), FOR_MACHINES)] = for_machines_gb
-    return changes
-
-
-def round_up_to_orderable_cores(cores: int) -> int:
-    """Return the smallest number of cores that a host can have and that is at least ``cores``."""
-    return ceil(cores / _CORE_STEP) * _CORE_STEP
+        if size := SoldSizes(assessment.blueprint, cluster).drive_gb(ceil(host.drive_gb * factor)):
+            yield volumes | site_change(cluster, "s2d.drive_gb", size)
 
 
 def _space_to_provide_gb(needed_bytes: int, storage: str) -> int:

@@ -33,7 +33,6 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.capacity.offsite_restores import offsite_restore_throughput_needed
-from knowledge.estate.capacity.site_capacity import min_cores_to_start_vm
 from knowledge.estate.licensing.sql import ENTERPRISE
 from knowledge.estate.planning.guest_groups import is_group_on_linux
 from knowledge.estate.planning.machines import ROLE_WISH
@@ -41,11 +40,7 @@ from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, HOUR_S, THROUGHP
 from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
 from knowledge.guidance import guidance
 from knowledge.search.candidate_backups import backup_changes, changes_for_restore_to_new_host
-from knowledge.search.candidate_capacity import (
-    changes_for_missed_capacity,
-    changes_for_more_memory,
-    round_up_to_orderable_cores,
-)
+from knowledge.search.candidate_capacity import changes_for_missed_capacity
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
     larger_figure_or_plan,
@@ -55,7 +50,9 @@ from knowledge.search.change_builders import (
 )
 from knowledge.search.changes import Point
 from knowledge.search.declared_cures import changes_declared_for_denials
+from knowledge.search.host_sizing.larger_hosts import changes_for_oversized_vms
 from knowledge.search.trials import MISSED
+from knowledge.search.what_if.cluster_blockers import changes_unblocking_cluster
 from knowledge.tables.log_backups import longest_shipping_minutes, ships_logs, shortest_log_minutes
 from knowledge.tables.recovery_classes import RESILIENCY_PERIOD, SHORT_PERIOD
 
@@ -109,7 +106,7 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
     elif row.event is Event.ISOLATION:
         yield from _changes_for_isolated_site(blueprint, row)
     elif row.reason == Cause.SPARE_NEEDS_CLUSTER:
-        yield from _changes_to_host_platform(blueprint.clusters[row.cluster], row)
+        yield from _changes_to_host_platform(blueprint, blueprint.clusters[row.cluster], row)
     elif row.reason == Cause.NO_ALTERNATE_WITNESS:
         yield site_change(blueprint.clusters[row.cluster], "witness.share", "outside")
     elif row.reason == Cause.THIRD_SITE_WITHOUT_CONTROLLER:
@@ -166,7 +163,7 @@ def _changes_for_missed_recovery(assessment: Assessment, row: Row) -> Iterator[C
     if not is_shortage(row):
         if _could_shorter_resiliency_period_meet_rto(workload, row):
             yield site_change(cluster, RESILIENCY_PERIOD, SHORT_PERIOD)
-        yield from _changes_to_host_platform(cluster, row)
+        yield from _changes_to_host_platform(blueprint, cluster, row)
         yield from _changes_to_workload_protection(blueprint, workload, row)
         yield _changes_if_several_holders_exceed_rpo(blueprint, row)
 
@@ -222,11 +219,9 @@ def _change_to_newer_release_needed_by_cluster(
 def _changes_for_missed_support(blueprint: Blueprint, row: Row) -> Iterator[Changes]:
     cluster, values = blueprint.clusters[row.cluster], dict(row.values)
     needed, database = values.get("needed", 0), str(values.get("name", ""))
-    too_large = row.reason == Cause.MACHINE_TOO_LARGE
     simple: dict[str, Changes] = {
         Cause.TOO_FEW_HOSTS: site_change(cluster, "host_count", needed),
         Cause.TOO_FEW_DRIVES: site_change(cluster, "s2d.drives", needed),
-        Cause.MACHINE_TOO_LARGE: changes_for_more_memory(cluster, int(needed)) if too_large else {},
         Cause.EDITION_TOO_SMALL: workload_change(row.workload, "sql_edition", "enterprise"),
         Cause.EDITION_WITHOUT_GROUPS: workload_change(row.workload, "sql_edition", "enterprise"),
         Cause.EDITION_DISCONTINUED: workload_change(row.workload, "sql_edition", "standard"),
@@ -265,10 +260,8 @@ def _changes_for_missed_support(blueprint: Blueprint, row: Row) -> Iterator[Chan
             yield simple[row.reason] | workload_change(database, "sql_edition", "enterprise")
     elif release := host_release_needed(row):
         yield site_change(cluster, "host_release", release)
-    elif row.reason == Cause.MACHINE_TOO_WIDE:
-        yield site_change(
-            cluster, "host_cores", round_up_to_orderable_cores(min_cores_to_start_vm(int(needed)))
-        )
+    elif row.reason in CANNOT_START:
+        yield changes_for_oversized_vms(blueprint, cluster)
     elif row.reason == Cause.NO_CONTROLLER_AT_SITE:
         controller = blueprint.directories[blueprint.workloads[row.workload].site][0]
         yield _changes_for_copy_at_site(controller, cluster.site) | workload_change(
@@ -285,7 +278,9 @@ def _changes_for_copy_at_site(workload: str, site: str) -> Changes:
     )
 
 
-def _changes_to_host_platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
+def _changes_to_host_platform(
+    blueprint: Blueprint, cluster: Cluster, row: Row
+) -> Iterator[Changes]:
     """Yield the changes of witness, hosts and storage that may keep the platform running.
 
     For standalone hosts, these include the changes that make a cluster of them.
@@ -305,6 +300,9 @@ def _changes_to_host_platform(cluster: Cluster, row: Row) -> Iterator[Changes]:
     if not cluster.clustered and row.event is not Event.SITE:
         hosts = site_change(cluster, "host_count", max(2, cluster.hosts or 0))
         hosts |= site_change(cluster, "wishes.platform", "none")
+        if unblocking := changes_unblocking_cluster(blueprint, cluster):
+            hosts |= unblocking
+            yield hosts  # the site may have shared storage already
         yield site_change(cluster, "shared_storage.iscsi", "yes") | hosts
         pool = site_change(cluster, "shared_storage.s2d", "yes")
         pool |= site_change(cluster, "host_edition", "datacenter")

@@ -115,6 +115,8 @@ class Load:
     replicated_here: bool
     product: str
     reserve: int
+    is_oversized: bool
+    """Whether one of the VMs is larger than every host."""
 
 
 def load_of_batch(batch: Batch, terms: Terms, max_memory_gb: int) -> Load:
@@ -144,6 +146,7 @@ def load_of_batch(batch: Batch, terms: Terms, max_memory_gb: int) -> Load:
         replicated_here=len(machines) < len(batch.machines),
         product=product_unless_only_guessed(workload),
         reserve=reserve_percent(terms.blueprint, terms.cluster, machines) if worth_a_reserve else 0,
+        is_oversized=largest > max_memory_gb,
     )
 
 
@@ -275,8 +278,10 @@ class Demand:
             cases.append((self.machines, self.memory_mb, self.hosts_left_after_takeover(hosts)))
         if any(total > left * host_mb for _, total, left in cases):
             return False
+        # No number of hosts restarts an oversized VM. Trying would take a host for every VM.
+        can_restart = not any(load.is_oversized for load in self.loads)
         for machines, _, left in cases:
-            if self.terms.cluster.clustered and left < hosts:
+            if self.terms.cluster.clustered and left < hosts and can_restart:
                 if packing.host_capacity_needed_for_any_placement(machines, left) > host_mb:
                     return False
             elif not packing.quick_search_finds_packing(machines, left, host_mb):

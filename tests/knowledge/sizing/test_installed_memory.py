@@ -79,8 +79,8 @@ def test_a_cure_raises_the_installed_memory_and_can_be_saved(more):
     after = advice_after(result.advice, cure_for_row(result.advice, missed).changes)
     saved = parse(write(design_with_owned_changes_as_plans(result.advice, after))).design
     assert (
-        planned_values_by_question(saved.site("A"))[INSTALLED] == 320
-    )  # 252 GB are 94 % of 269; (269 + 8) / 0.94, in steps of 32
+        planned_values_by_question(saved.site("A"))[INSTALLED] == 384
+    )  # 252 GB are 94 % of 269; (269 + 8) / 0.94 = 295, and the next sold size
     assert proposed(saved).status == "met"
 
 
