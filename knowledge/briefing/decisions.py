@@ -104,7 +104,8 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
         is_moot = (after and not twin) or _is_part_of_miss(decision, misses)
         if _is_answered(advice, decision) or not (is_moot or _saves_nothing(advice, decision)):
             yield replace(
-                decision, after_plan=after and (after, twin or replace(decision, choices=()))
+                decision,
+                after_plan=(after, twin or replace(decision, choices=())) if after else None,
             )
 
 

@@ -19,6 +19,7 @@ from knowledge.search.candidate_changes import blamed_workload, is_shortage
 from knowledge.search.changes import Change, Point, answer_at, design_with_changes
 from knowledge.search.effort import effort_of_changing
 from knowledge.search.methods.designs import (
+    STRETCHED,
     OtherEventHandling,
     chosen_method,
     design_preferring_method,
@@ -34,6 +35,7 @@ from knowledge.terms import BARRING, Verdict
 TRIAL_SITE = "Recovery site"
 """No cure mentions this name: whoever applies one names the site in the user's language."""
 _STARTED_BY_HAND = copy_kind_ids_with_trait(CopyTrait.STARTED_BY_HAND)
+_MAY_BE_SYNCHRONOUS = ("application", *copy_kind_ids_with_trait(CopyTrait.SYNCHRONOUS_NEARBY))
 _RECOVERY = (Measure.SURVIVAL, Measure.RTO, Measure.RPO)
 
 
@@ -133,11 +135,19 @@ def refused_methods_with_way_out(advice: Advice, target: Row) -> list[MethodUse]
     uses = [
         MethodUse(table, way.row, way.changes)
         for table, row in _other_methods_to_try_for_row(advice, target)
-        if not table.on_excerpt
+        if not table.on_excerpt and _is_worth_providing_for(table, row, target)
         for way in ways_out_for_method(table, row)
         if not any(is_stated_as_unavailable(answer_at(advice, point)) for point, _ in way.changes)
     ]
     return _sorted_methods_meeting_target(uses, target)
+
+
+def _is_worth_providing_for(table: MethodTable, method: Method, target: Row) -> bool:
+    """Tell whether a refused method could meet a target, and would give up no other site."""
+    if method.id == STRETCHED:
+        return not (table.workload.copy and table.workload.copy.is_on_another_cluster)
+    is_lossless = (target.event, target.measure, target.required) == (Event.SITE, Measure.RPO, 0)
+    return not is_lossless or method.id in _MAY_BE_SYNCHRONOUS
 
 
 def _other_methods_to_try_for_row(

@@ -31,10 +31,15 @@ class ClosestTargets(NamedTuple):
     relaxed: tuple[Change, ...]
 
 
-def is_beyond_every_method(row: Row) -> bool:
-    """Tell whether an RTO is shorter than the best case of the fastest failover."""
-    is_failure = row.measure is Measure.RTO and row.event is not Event.MAINTENANCE
-    return is_failure and (row.required or 0) < figure(TAKEOVER, "shortest_s")
+def is_beyond_every_method(advice: Advice, row: Row) -> bool:
+    """Tell whether a target is shorter than any failover, or than the specified distances allow."""
+    if row.measure is Measure.RTO and row.event is not Event.MAINTENANCE:
+        return (row.required or 0) < figure(TAKEOVER, "shortest_s")
+    if (row.event, row.measure, row.required) != (Event.SITE, Measure.RPO, 0) or row.one_location:
+        return False
+    design, home = advice.design, assessment_of(advice).blueprint.workloads[row.workload].site
+    links = [design.link(home, site.name) for site in design.sites if site.name != home]
+    return {link.answers.get("round_trip") for link in links} == {"more"}
 
 
 def change_relaxing_limit(row: Row, limit: int) -> Change:

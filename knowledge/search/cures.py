@@ -147,7 +147,7 @@ def _find_cures(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
         return [cure for cure in cures if not cure.is_concession]
     cures += filter(None, [_cure_by_second_host(advice, row)])
     smallest = min((cure.effort for cure in cures if cure.ends_search), default=inf)
-    if smallest > METHOD and not is_beyond_every_method(row):
+    if smallest > METHOD and not is_beyond_every_method(advice, row):
         uses = methods_meeting_requirement(advice, row)
         cures += _cures_by_changing_method(uses, row, smallest, is_sound)
         # Rebuilding sites, or providing for a refused method, comes last.
@@ -309,9 +309,7 @@ def _cure_by_relaxing_limit(advice: Advice, row: Row, limit: int) -> Cure:
     if not is_small_design(advice):
         return cure
     goal = Goal(advice, row, ROW_KEY)
-    return replace(
-        cure, drawbacks=goal.new_warnings(_advice_with_new_proposals(advice, cure.changes, advice))
-    )
+    return replace(cure, drawbacks=goal.new_warnings(advice_after(advice, cure.changes)))
 
 
 def _advice_with_new_proposals(advice: Advice, changes: Iterable[Change], before: Advice) -> Advice:

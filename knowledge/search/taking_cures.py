@@ -115,7 +115,10 @@ def _advice_after_changes_adopting_if_better(advice: Advice, changes: Sequence[C
         return after
     is_needless = _buys_needless_cluster(advice, changes, after)
     is_same = proposed_architecture(after.design) == proposed_architecture(advice.design)
-    if not is_needless and (is_same or not any(faults(after))):
+    is_as_good = (
+        is_same or not any(faults(after)) or faults(after) <= faults(advice_after(advice, changes))
+    )
+    if is_as_good and not is_needless:
         return after
     fixed = _recommend_after_changes(adopted(advice.design), changes, advice)
     return fixed if is_needless or faults(fixed) < faults(after) else after

@@ -45,7 +45,9 @@ def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None
         design = design and fix.trial.difference.applied_to(design)
         if design == stated_design(fix.trial.after):  # it is known, even if the judge forgot it
             advice, start = fix.trial.after, stated_design(fix.trial.after)
-    return design and (advice if design == start else trial_with_proposals(design, advice))
+    if design is None:
+        return None
+    return advice if design == start else trial_with_proposals(design, advice)
 
 
 def settles_as_tried(fix: Choice, before: Advice, after: Advice | None) -> bool:

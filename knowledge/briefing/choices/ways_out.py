@@ -9,6 +9,7 @@ from itertools import chain, islice
 from facts.releases import WINDOWS_SERVER
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.briefing.choices.declared_changes import declared_changes, sites_of
+from knowledge.briefing.choices.joined_cures import row_groups_to_cure
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
@@ -26,6 +27,7 @@ from knowledge.search.cure_trials import (
     allowed_candidate_changes,
     is_sound_for_directory,
 )
+from knowledge.search.cures import cure_for_row
 from knowledge.search.trials import (
     MAX_WHOLE_MACHINES,
     MISSED,
@@ -51,17 +53,14 @@ LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
 _Edits = tuple[Edit, ...]
 
 
-def untried_ways_out(
-    advice: Advice, decision: Refused | Missed, *, by_name: bool = False
-) -> list[Choice]:
+def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]:
     """Return the first changes that may remove the obstacles or the findings of a decision.
 
-    They are searched for the subject that the design lists first, or for the first ``by_name``.
+    They are searched for the subject that the design lists first.
     """
     obstacles = _obstacles_of(advice, decision, root_cause_obstacles(advice))
-    if not by_name:
-        places = places_in_design(advice.design)
-        obstacles.sort(key=lambda own: places.get((own.subject, own.name), 0))
+    places = places_in_design(advice.design)
+    obstacles.sort(key=lambda own: places.get((own.subject, own.name), 0))
     first_changes = chain(
         _unblocked_clusters(advice, decision),
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
@@ -103,7 +102,7 @@ def _unblocked_clusters(advice: Advice, decision: Refused | Missed) -> Iterator[
 
 def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
     """Yield a second host without a cluster, unless the search for cures has had its turn."""
-    if not any(remedy.cure for remedy in decision.remedies):
+    if not any(cure_for_row(advice, rows[0]) for rows in row_groups_to_cure(advice, decision)):
         yield tuple(
             change
             for site in _single_hosts_to_leave(advice, decision)

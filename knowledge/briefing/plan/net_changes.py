@@ -18,6 +18,7 @@ from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.fixed_facts import facts_presumed
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
+from knowledge.search.what_if.cluster_blockers import loses_only_controller
 
 Fixes = dict[int, Choice]
 """The recommended fixes by their place in the plan."""
@@ -28,7 +29,12 @@ def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fix
     for place in [*fixes]:
         # The last step was added because all others had left its problem.
         shorter = {other: fix for other, fix in fixes.items() if other != place}
-        if place != max(fixes) and (trial := _trial_if_as_good(advice, shorter, after)):
+        is_free = all(map(is_recovery_target, fixes[place].trial.difference.answers))
+        if (
+            place != max(fixes)
+            and not is_free
+            and (trial := _trial_if_as_good(advice, shorter, after))
+        ):
             fixes, after = shorter, trial
             continue
         for points in _separate_changes(fixes[place]):
@@ -59,6 +65,7 @@ def _trial_if_as_good(advice: Advice, fixes: Fixes, whole: Advice) -> Advice | N
         or sites_narrowed_to_building_loss(*results)
         or sites_giving_up_cluster(whole, trial)
         or facts_presumed(advice, trial)
+        or loses_only_controller(assessment_of(advice).blueprint, results[1].blueprint)
         or orders_less(whole, trial)
     )
     return None if is_worse else trial

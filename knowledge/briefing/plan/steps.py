@@ -17,6 +17,7 @@ from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.causes import causes_of, missed_requirements_key, with_remedies
 from knowledge.briefing.plan.open_faults import OpenFaults
+from knowledge.search.closest_figures import is_beyond_every_method
 from knowledge.search.trials import MAX_WHOLE_WORKLOADS
 
 BUDGET = 2000
@@ -45,7 +46,9 @@ class StepSearch:
 
     def run(self) -> None:
         """Take all fixes, then the concessions, and last list what is left without a fix."""
-        waiting: set[Hashable] = set()
+        waiting = set[Hashable]().union(
+            *map(self._problems_of, filter(self._is_out_of_reach, causes_of(self.state)))
+        )
         while cause := self._next_cause(waiting):
             if cause.has_recommended_fix and not cause.best_fix.is_concession:
                 self._take(cause)
@@ -61,6 +64,12 @@ class StepSearch:
         for first, *others in group_by_key((self._kind_of_rest(own), own) for own in left).values():
             remedies = [remedy for own in (first, *others) for remedy in own.remedies]
             self._take(with_remedies(self.state, first, remedies))
+
+    def _is_out_of_reach(self, cause: Refused | Missed) -> bool:
+        is_blocked = isinstance(cause, Refused) and not cause.is_for_missed_target
+        return not is_blocked and any(
+            is_beyond_every_method(self.state, row) for row in cause.rows_to_cure
+        )
 
     def _kind_of_rest(self, cause: Refused | Missed) -> Hashable:
         return cause.id if cause.fixes else (cause.is_postponed, missed_requirements_key(cause))
