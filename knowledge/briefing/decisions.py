@@ -33,6 +33,7 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.proposals.variants import trial_with_proposals
 from knowledge.search.trials import MAX_WHOLE_WORKLOADS, is_small_design
 
 _DECISIONS = "decisions to take"
@@ -101,12 +102,23 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
             yield decision
             continue
         twin = next((own for own in later if _is_same_trade(own, decision)), None)
-        is_moot = (after and not twin) or _is_part_of_miss(decision, misses)
+        is_moot = (
+            after and not twin and _arises_with_proposals(advice, decision)
+        ) or _is_part_of_miss(decision, misses)
         if _is_answered(advice, decision) or not (is_moot or _saves_nothing(advice, decision)):
             yield replace(
                 decision,
                 after_plan=(after, twin or replace(decision, choices=())) if after else None,
             )
+
+
+def _arises_with_proposals(advice: Advice, trade: kinds.Trade) -> bool:
+    """Tell whether it is the plan that removes a trade: ``advise`` alone proposes nothing."""
+    if advice.design.proposed:
+        return True
+    return any(
+        _is_same_trade(own, trade) for own in trades_of(trial_with_proposals(advice.design, advice))
+    )
 
 
 def _is_answered(advice: Advice, trade: kinds.Trade) -> bool:

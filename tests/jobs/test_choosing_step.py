@@ -30,6 +30,7 @@ from screens.session.design_edits import Place, with_site_or_workload_renamed
 from tests.jobs.starts import design_with_random_answers, stored_design
 from tests.jobs.step_checks import assert_choice_acts, assert_survives_saving, fresh_advice
 from tests.support.choosing import about, ordered, taken
+from tests.support.plans import after_plan
 from tests.support.rationale import chapter, decisions, rows
 
 FOLDER = Path(__file__).parent
@@ -181,11 +182,13 @@ def test_answers_of_1_6_hold_reopen_or_lapse():
 def test_each_way_out_leads_to_a_design_that_is_met(stem):
     design = given(stem)
     listed = assess(design).to_dict()["customer_decisions"]
-    (refused,) = (own for own in listed if own["id"].startswith(("refused", "missed")))
-    ways = [choice for choice in refused["choices"] if not choice["current"]]
-    assert ("iSCSI" if "ended" in stem else "round trip") in str([way["label"] for way in ways])
-    for way in ways:
-        after = assess(choose(design, refused["id"], way["id"]))
+    faults = (own for own in listed if own["id"].startswith(("refused", "missed")))
+    ways = [(own["id"], way) for own in faults for way in own["choices"] if not way["current"]]
+    assert ("iSCSI" if "ended" in stem else "asynchronous") in str(
+        [way["label"] for _, way in ways]
+    )
+    for decision_id, way in ways:
+        after = after_plan(choose(design, decision_id, way["id"]))
         assert after.status == "met"
         assert not [noted.id for noted in after.advice.findings if noted.id.endswith("of-support")]
 

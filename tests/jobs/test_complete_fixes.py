@@ -20,6 +20,7 @@ from knowledge.search.taking_cures import advice_after_curing_changes
 from knowledge.tables.choices import trades_by_topic
 from knowledge.text.search.customer_decisions import choice_instruction
 from tests.support.cures import build_steps
+from tests.support.plans import after_plan
 
 AD = "ad-domain-controller"
 NAMES = ("Directory", "Files", "Database", "Applications")
@@ -141,8 +142,7 @@ def test_standalone_hosts_suffice_if_the_domain_controller_moves_too():
         system("B", "other", 2, 16, 100, **patient),
         system("C", AD, 2, 8, 400, **patient),
     ]
-    design = design_of([site], workloads)
-    fixed = after(design, first_decision(assess(design))[0].id, "cure")
+    fixed = after_plan(design_of([site], workloads))
     assert (fixed.status, ordered(fixed, "storage-system")) == ("met", [])
 
 

@@ -8,6 +8,7 @@ from hyperv_ha_advisor import assess
 from knowledge.estate.capacity.configurations import memory_for_machines
 from tests.jobs.test_complete_fixes import AD, DR, LINK, MAIN, after, design_of, ordered, system
 from tests.jobs.test_sound_fixes import misses
+from tests.support.plans import after_plan
 
 DIRECTORY = system("Directory", AD, 2, 4, 80, deployment="multi-master", instances=2)
 RESTART = {"tolerated": {"outage": "10 min"}}
@@ -33,8 +34,9 @@ def slow(*values):
 
 
 def fixed(design):
-    """The result of the first recommended fix, which has to leave nothing missed."""
-    result = after(design, misses(assess(design))[0].id, "cure")
+    """The result of the plan, which has to leave nothing missed and to concede nothing."""
+    result = after_plan(design)
+    assert {reply.choice for reply in result.advice.design.own_words.replies.values()} == {"cure"}
     assert result.status == "met"
     return result
 

@@ -6,7 +6,7 @@ from benchmarks.estates import distinct
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.replies import numbered_decisions
-from knowledge.briefing.choices import budget
+from knowledge.briefing.plan import steps
 from knowledge.search.cures import cure_for_row
 from tests.support.rationale import decisions
 from tests.support.screen_driver import design_of, opened, take
@@ -32,7 +32,8 @@ TWO_REFUSALS = parse(
 
 @pytest.fixture
 def spent(monkeypatch):
-    monkeypatch.setattr(budget, "BUDGET", 0)
+    monkeypatch.setattr(steps, "BUDGET", 0)
+    monkeypatch.setattr(steps, "MAX_WHOLE_WORKLOADS", 1)
 
 
 def refusals(design):
@@ -76,8 +77,12 @@ def test_earlier_searches_do_not_change_the_document(spent):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("count", [20, 22])
-def test_no_size_searches_more_than_a_few_of_its_many_refusals(count):
-    found = (own.decision for own in refusals(distinct(count)).values())
+def test_a_large_design_searches_only_a_few_of_its_many_refusals():
+    found = (own.decision for own in refusals(distinct(22)).values())
     postponed = [decision.is_postponed for decision in found]
     assert postponed.count(False) <= 2 < postponed.count(True)
+
+
+@pytest.mark.slow
+def test_up_to_twenty_workloads_nothing_waits():
+    assert {own.decision.is_postponed for own in refusals(distinct(20)).values()} == {False}

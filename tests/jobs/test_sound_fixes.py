@@ -25,6 +25,7 @@ from tests.jobs.test_complete_fixes import (
     system,
 )
 from tests.support.choosing import released, taken
+from tests.support.plans import after_plan
 
 CLUSTER = MAIN | EXISTING | {"host_count": 3, "host_cores": 16, "shared_storage": {"iscsi": True}}
 CLUSTER["volume_gb"] = 5000
@@ -82,7 +83,7 @@ def replicated(loss, round_trip, product=AD):
     needs = {"instances": 2, "disaster": {"outage": "2 h", "loss": loss}}
     if loss == "2 min":  # left open, change notification would be proposed and meet this
         needs["directory"] = {"change_notification": "no"}
-    link = LINK | {"round_trip": round_trip}
+    link = LINK | ({"round_trip": round_trip} if round_trip else {})
     return design_of([MAIN, DR], [system("Core", product, 2, 4, 60, **needs)], [link])
 
 
@@ -103,7 +104,7 @@ def test_no_fix_copies_domain_controllers_for_their_rpo(loss, round_trip):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("product", "round_trip"), [(AD, "up-to-5"), ("other", "more")])
+@pytest.mark.parametrize(("product", "round_trip"), [(AD, "up-to-5"), ("other", None)])
 def test_the_copy_stays_for_other_products_and_under_the_id_of_1_7(product, round_trip):
     design = replicated(0, round_trip, product)
     assert copies_machines(after(design, first_decision(assess(design))[0].id, "cure"))
@@ -125,9 +126,11 @@ def two_farms(small, large):
 
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("names", ["XY", "YX"])
-def test_names_do_not_split_a_decision(names):
-    (numbered,) = misses(assess(design := two_farms(*names)))
-    assert after(design, numbered.id, "cure").status == "met"
+def test_names_do_not_change_the_steps(names):
+    design = two_farms(*names)
+    fixes = (own.decision.best_fix for own in misses(assess(design)))
+    assert [[point.label for point in fix.changed_answers] for fix in fixes] == [["D1"], ["D2"]]
+    assert after_plan(design).status == "met"
 
 
 @pytest.mark.sweep

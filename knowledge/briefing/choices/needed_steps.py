@@ -10,6 +10,7 @@ from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
+from knowledge.search.comparison.protection import sites_giving_up_cluster
 from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.search.weakening import requirement_key
@@ -53,6 +54,8 @@ def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None
 def settles_as_tried(fix: Choice, before: Advice, after: Advice | None) -> bool:
     """Tell whether a fix does elsewhere what it did in its trial, with nothing else made worse."""
     if after is None or fix.trial.settled & problems_of(after):
+        return False
+    if sites_giving_up_cluster(before, after) - sites_giving_up_cluster(before, fix.trial.after):
         return False
     is_worse = worse_than(
         (*assessment_of(before).rows, *assessment_of(fix.trial.after).rows), requirement_key

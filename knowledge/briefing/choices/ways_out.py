@@ -67,6 +67,7 @@ def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]
         _declared_ways(advice, decision),
         _second_standalone_hosts(advice, decision),
         _more_ports(advice, decision),
+        _asynchronous_mirrors(advice, decision),
     )
     return [Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits]
 
@@ -108,6 +109,17 @@ def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iter
             for site in _single_hosts_to_leave(advice, decision)
             for change in changes_at_site(site, {"host_count": 2, "wishes.platform": "standalone"})
         )
+
+
+def _asynchronous_mirrors(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield asynchronous replication for locations that are specified to be far apart."""
+    yield tuple(
+        (Point("site", (site,), "places.replication"), f"{method}-asynchronous")
+        for site in decision.sites
+        for cluster in blueprint_of(advice).clusters_at(site)[:1]
+        if cluster.round_trip == "more" and not cluster.storage.is_replicated_asynchronously
+        if (method := cluster.storage.replication_method) in ("array", "storage-replica")
+    )
 
 
 def _more_ports(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:

@@ -41,7 +41,10 @@ def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fix
             fix = _without_answers(fixes[place], points)
             is_left = fix.changes or fix.remedies
             if is_left and (trial := _trial_if_as_good(advice, fixes | {place: fix}, after)):
-                fixes, after = fixes | {place: fix}, trial
+                # A setting that is merely proposed instead still has to be made, and so be told.
+                is_proposed = points[0].entity == "workload" and trial.is_proposed(*points[0].key)
+                if not is_proposed:
+                    fixes, after = fixes | {place: fix}, trial
     return fixes
 
 

@@ -143,7 +143,8 @@ class StepSearch:
         differ = any(second is not own.best_fix for second, own in zip(seconds, alike, strict=True))
         if differ and (other := advice_after_fixes(self.state, seconds)):
             fixes.append(tried_fix(_joined(seconds), whole, self.state, other))
-        return replace(whole, fixes=tuple(fixes))
+        complete = (own for own in fixes if own.trial.settled >= fixes[0].trial.settled)
+        return replace(whole, fixes=tuple(complete))
 
     def _take(self, cause: Refused | Missed) -> None:
         decision = self._faults.take(cause)

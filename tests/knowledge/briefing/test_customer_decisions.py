@@ -57,7 +57,7 @@ def test_mixed_processor_vendors_are_on_page_one(processors):
 def test_the_resiliency_period_is_the_cure_in_the_decision_and_among_the_risks():
     advice = advised(CLUSTER, f"name: A, site: Town, {APP}, tolerated: {{outage: 200 s}}")
     (missed,) = of_kind(advice, kinds.Missed)
-    assert [point.question for point, _ in missed.remedies[0].cure.changes] == ["resiliency_period"]
+    assert [point.question for point in missed.best_fix.changed_answers] == ["resiliency_period"]
     text = report(advice, "en")
     assert "resiliency period" in decisions(text)[0]["We recommend"]
     assert any("resiliency period" in row["What to do"] for row in rows(text, "What to do"))
@@ -100,7 +100,8 @@ def test_a_lack_of_memory_is_one_decision_for_its_rows_and_its_finding():
     many = f"site: Town, {APP}, instances: 7"
     hurried = f"name: B, {many}, tolerated: {{outage: 5 min}}"
     advice = advised(f"{CLUSTER}, host_memory: 32", f"name: A, {many}", hurried)
-    (missed,) = of_kind(advice, kinds.Missed)
+    missed, slow_restart = of_kind(advice, kinds.Missed)
+    assert slow_restart.workloads == ("B",)
     assert {row.workload for remedy in missed.remedies for row in remedy.rows} == {"", "A", "B"}
     assert "reserve-short" in missed.findings
     assert decided(advice).count("reserve-short") == 1

@@ -6,7 +6,7 @@ from documents.report import report
 from facts.design_file import parse, write
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.cures import cure_for_row
+from knowledge.search.cures import cure_for_row, cures_for_row
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.proposals.variants import adopted, recommended, variants_of
 from knowledge.search.trials import advice_after
@@ -49,7 +49,9 @@ def test_near_sites_are_offered_one_cluster_that_meets_the_limits(replacements, 
     advice = advice_on("2a", replacements)
     assert assessment_of(advice).status == "not-met"
     assert offers(advice) == [(offer, "met")]
-    cure = cure_for_row(advice, missed(advice))
+    cure = next(own for own in cures_for_row(advice, missed(advice)) if own.one_cluster)
+    # The link is known to be within 5 ms, but not within the 1 ms of a campus cluster.
+    assert (cure is cure_for_row(advice, missed(advice))) == (offer != "one-campus")
     assert (cure.is_concession, cure.reaches) == (False, TWO_TO_SIX_MINUTES)
     assert reopened(cure.one_cluster.design).status == "met"
 
@@ -112,7 +114,7 @@ def test_a_limit_out_of_reach_gets_the_nearest_change(limit, concedes):
     )
     assert cure.is_concession is concedes
     assert "Storage Spaces Direct" in text
-    assert ("2 to 6 min" in text) is concedes
+    assert ("2 to 3 min" in text) is concedes
     assert assessment_of(advice_after(advice, cure.changes)).status == "met"
 
 

@@ -8,7 +8,7 @@ from documents.report import report
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import design_with_changes
-from knowledge.search.cures import cure_for_row
+from knowledge.search.cures import cure_for_row, cures_for_row
 from knowledge.search.methods.unblocking import advice_after_way_out, way_out_of_house_rule
 from knowledge.search.proposals.variants import adopted, recommended
 from knowledge.search.trials import MISSED
@@ -75,7 +75,11 @@ def test_a_copied_file_server_gets_a_guest_cluster_and_keeps_its_replica(other):
 @each("count", [2, 21])
 def test_a_method_cures_all_workloads_that_are_alike(count):
     names = [f"W{number:02}" for number in range(count)]
-    advice = estate("product: other, tolerated: {outage: 2 min}", names=names)
+    advice = estate(
+        "product: other, cluster_aware: generic, deployment: standalone, "
+        "tolerated: {outage: 2 min}",
+        names=names,
+    )
     cure = cure_for_row(advice, missed_rto(advice))
     assert "vendor" in cure_or_hint_text(advice, missed_rto(advice), "en")
     assert misses(applied(advice, cure, names[1:])) == []
@@ -97,8 +101,8 @@ def test_a_short_resiliency_period_cures_where_it_leaves_time_to_restart(release
         f"product: other, tolerated: {{outage: {limit} s}}", SAN.replace("2025", release)
     )
     cure = cure_for_row(advice, missed_rto(advice))
-    assert ("resiliency_period" in questions(cure)) is shortened
-    assert not cure.is_concession
+    assert ("resiliency_period" in questions(cure)) is (release != "2012R2")
+    assert cure.is_concession is not shortened
     assert not [row for row in misses(applied(advice, cure)) if row.workload]
 
 
@@ -114,13 +118,14 @@ def test_the_document_gives_the_resiliency_period_as_decision_and_as_remedy_of_t
     ("line", "limit", "joins"),
     [("", 10, True), ("", 3, True), ("round_trip: more", 10, False)],
 )
-def test_a_stretched_cluster_cures_unless_the_line_is_known_to_be_long(line, limit, joins):
+def test_a_stretched_cluster_is_an_option_unless_the_line_is_known_to_be_long(line, limit, joins):
     workload = f"product: other, disaster: {{loss: 0, outage: {limit} min}}"
     advice = estate(workload, other=SAN, more=f"links: [{{between: [Main, DR], {line}}}]")
-    cure = cure_for_row(advice, missed_rto(advice))
+    assert not cure_for_row(advice, missed_rto(advice)).one_cluster
+    cure = cures_for_row(advice, missed_rto(advice))[-1]
     assert bool(cure.one_cluster) is joins
     if joins:
-        assert "round trip of 5 ms" in cure_or_hint_text(advice, missed_rto(advice), "en")
+        assert [value for _, value in cure.presumes] == ["up-to-5"]
         assert not cure.is_concession
         assert misses(applied(advice, cure)) == []
 
