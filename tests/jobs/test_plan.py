@@ -52,10 +52,10 @@ def with_drawn_faults(seed):
 @pytest.mark.parametrize(
     "source",
     [
-        *(HEALTH_CHECK, "factory", "clinic", "no-second-site", 0),
+        *(HEALTH_CHECK, "clinic", "no-second-site", "near-sites", 0),
         *(
             pytest.param(own, marks=pytest.mark.slow)
-            for own in ("office", "retailer", *range(1, 8))
+            for own in ("factory", "office", "retailer", *range(1, 8))
         ),
     ],
 )
@@ -126,18 +126,12 @@ def test_a_later_fix_brings_along_only_what_it_needs():
     assert made(after) == {memory.id: "cure", quicker_restart.id: "concede"}
 
 
-@pytest.mark.sweep
 def test_a_purchase_that_a_later_step_makes_needless_is_dropped():
-    # The local disks are too small, but the cluster moves the VM to an array anyway.
-    design = faulty(
-        "stateful-vm-in-a-hurry",
-        ("host_count: 3, host_memory: 256", "host_count: 1, host_memory: 256"),
-        ("volume_gb: 8000, shared_storage: {iscsi: yes}", "volume_gb: 300"),
-        ("outage: 2 min", "outage: 15 min"),
-    )
-    order = assessment_of(plan_of(assess(design).advice).after).order_items
-    assert "storage-system" in {item.kind for item in order}
-    assert "upgrade" not in {item.kind for item in order}
+    """The link is too slow for replication, but one cluster over both sites does without it."""
+    (step,) = plan_of(advice_on_faulty("near-sites")).decisions
+    assert "bandwidth" in {row.measure for row in step.rows}
+    assert step.best_fix.cures[0].one_cluster
+    assert "replica_mbps" not in {question for _, question in changed(step)}
 
 
 @pytest.mark.sweep
@@ -150,7 +144,16 @@ def test_a_site_that_the_plan_adds_gets_the_name_in_the_users_language():
 
 
 @pytest.mark.sweep_repeats
-@pytest.mark.parametrize("stem", [HEALTH_CHECK, "clinic", "office", "retailer", "sixty-systems"])
+@pytest.mark.parametrize(
+    "stem",
+    [
+        HEALTH_CHECK,
+        "clinic",
+        "office",
+        pytest.param("retailer", marks=pytest.mark.slow),
+        "sixty-systems",
+    ],
+)
 def test_each_step_takes_a_bounded_number_of_trials(stem):
     plan = plan_of(advice := assess(faulty(stem)).advice)
     assert plan.is_partial == (len(advice.design.workloads) > 20)

@@ -142,7 +142,7 @@ def _place_in_plan(
     return (
         stage,
         list(Measure).index(rows[0].measure) if stage is _Stage.SHORTAGE else 0,
-        min((list(Event).index(row.event) for row in rows), default=-1),
+        min((list(Event).index(row.event) for row in rows), default=len(Event)),
         any(blamed_workload(row) != row.workload for row in rows),
         0 if cause.sites else -sum(len(blueprint.workloads[name].machines) for name in names),
         min((places.get(who, 0) for who in subjects), default=0),
