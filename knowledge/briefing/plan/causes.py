@@ -142,6 +142,8 @@ def _place_in_plan(
     return (
         stage,
         list(Measure).index(rows[0].measure) if stage is _Stage.SHORTAGE else 0,
+        # A host that is added for maintenance may serve in a failure too, without an array.
+        stage is _Stage.METHOD and all(row.event is not Event.MAINTENANCE for row in rows),
         min((list(Event).index(row.event) for row in rows), default=len(Event)),
         any(blamed_workload(row) != row.workload for row in rows),
         0 if cause.sites else -sum(len(blueprint.workloads[name].machines) for name in names),
