@@ -20,7 +20,7 @@ from documents.chapters.options import (
     all_options_not_chosen_table,
     workable_alternatives_table,
 )
-from documents.chapters.page_one import summary
+from documents.chapters.page_one import plan, summary
 from documents.chapters.page_one.decision_tables import lapsed_answers_table
 from documents.writing.context import Context
 from documents.writing.markdown import heading, join_blocks
@@ -40,6 +40,7 @@ _OUTLINE = {
         Section("scope", scope.scope_section, _has_machines),
         changes.SECTION,
         refused.SECTION,
+        plan.SECTION,
         Section("failures", effects.failure_effects_section, _has_machines),
     ),
     "why": why.SECTIONS,

@@ -10,7 +10,9 @@ from typing import Any
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import unmatched_replies
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -28,6 +30,7 @@ from knowledge.text.estate.cures import cure_or_hint_text
 from knowledge.text.estate.order import item_description, item_unit_label
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.search.customer_decisions import customer_decision_texts
+from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.ways_out import ways_out_text
 from knowledge.text.sentences import join_sentences
@@ -60,10 +63,8 @@ def assessment_json(advice: Advice, language: str) -> str:
             | _refusal_reason_and_way_out(advice, row, language)
             for row in assessment.rows
         ],
-        "conditions": [
-            _condition_data(condition, blueprint, language)
-            for condition in briefing_of(advice).conditions
-        ],
+        "conditions": _conditions_data(advice, language),
+        "plan": _plan_data(advice, language),
         "customer_decisions": _customer_decisions_data(advice, language),
         "unmatched_answers": [
             {
@@ -92,21 +93,57 @@ def assessment_json(advice: Advice, language: str) -> str:
         "backups": [
             _site_backup_data(site) for site in blueprint.sites.values() if site.backup.store
         ],
-        "order": [
-            {
-                "site": item.site,
-                "kind": item.kind,
-                "code": item.price_code,
-                "quantity": item.count,
-                "unit": item_unit_label(item, language),
-                "at_least": item.at_least,
-                "doubts": sorted(item.doubts),
-                "description": item_description(item, language),
-            }
-            for item in assessment.order_items
-        ],
+        "order": _order_data(advice, language),
     }
     return json.dumps(data, ensure_ascii=False, indent=1, allow_nan=False) + "\n"
+
+
+def _order_data(advice: Advice, language: str) -> list[Data]:
+    return [
+        {
+            "site": item.site,
+            "kind": item.kind,
+            "code": item.price_code,
+            "quantity": item.count,
+            "unit": item_unit_label(item, language),
+            "at_least": item.at_least,
+            "doubts": sorted(item.doubts),
+            "description": item_description(item, language),
+        }
+        for item in assessment_of(advice).order_items
+    ]
+
+
+def _conditions_data(advice: Advice, language: str) -> list[Data]:
+    briefing = briefing_of(advice)
+    return [_condition_data(own, briefing.blueprint, language) for own in briefing.conditions]
+
+
+def _plan_data(advice: Advice, language: str) -> Data | None:
+    plan = plan_of(advice)
+    if not (plan and plan.decisions):
+        return None
+    return {
+        "summary": plan_outcome_sentence(advice, language),
+        "changes": [_change_data(advice, row) for row in plan_rows(advice, language)],
+        "partial": plan.is_partial,
+        "status": assessment_of(plan.after).status,
+        "conditions": _conditions_data(plan.after, language),
+        "order": _order_data(plan.after, language),
+    }
+
+
+def _change_data(advice: Advice, row: PlanRow) -> Data:
+    advised = choices_of(advice, row.numbered.decision)[0]
+    return {
+        "number": row.numbered.number,
+        "decision": row.numbered.id,
+        "choice": advised.id if advised.tried else None,
+        "problem": row.problem,
+        "record": row.record.id if row.record else None,
+        "change": row.change,
+        "concedes": advised.is_concession,
+    }
 
 
 def _requirement_row_data(row: Row, blueprint: Blueprint, language: str) -> Data:

@@ -368,11 +368,9 @@ reason.third-site-without-controller: {en: "With the first two sites lost, its r
 
 cure: {en: "{actions}.", ja: "{actions}。"}
 cure.concede: {en: "We found no change of this design that meets it. Use a product or topology that recovers better, or agree to relax {changes}.", ja: "検討した範囲の設計変更では達成できない。製品や拠点構成を見直すか、{changes}緩和することを合意する。"}
-cure.hosts.standalone: {en: "The hosts at {site} stay standalone, without shared storage.", ja: "{site}のホストはスタンドアロンのままとし、共有ストレージは使用しない。"}
-cure.hosts.clustered: {en: "The hosts at {site} form a cluster on {storage}.", ja: "{site}のホストは、{storage}を使用するクラスターとする。"}
 cure.narrows:
-  en: "No change was found that meets this when all of {sites} is lost. As a concession, require it only for the loss of one building."
-  ja: "{sites}の全体が被災した場合にこの要件を満たす変更は、見つからなかった。妥協案は、要件を建物 1 棟の被災に限ることである。"
+  en: "As a concession, require it only for the loss of one building, and not of all of {sites}."
+  ja: "妥協案として、要件を{sites}の全体ではなく建物 1 棟の被災に限る。"
 cure.nearest: {en: "We found no change that meets it; this one comes nearest.", ja: "検討した範囲の設計変更では達成できない。最も近づくのは次の変更である。"}
 cure.reaches.outage: {en: "The downtime is then {time}.", ja: "停止時間は {time}になる。"}
 cure.reaches.loss: {en: "The data loss is then {time}.", ja: "データ損失は {time}になる。"}

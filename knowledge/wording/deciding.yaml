@@ -41,7 +41,6 @@ witness.optional: {en: "No required recovery depends on it, but it helps the clu
 networks.advice: {en: "Confirming records these ports on each host, so correct any difference first: {layout}.", ja: "確認すると各ホストのポートを次のとおり記録するため、相違があれば先に修正する。{layout}。"}
 subject: {en: "{what}: {whom}", ja: "{what}: {whom}"}
 postponed: {en: "Change the design; how is still to be worked out, after the more serious points.", ja: "設計を見直す。具体案は、より重大な事項の解決後に検討する。"}
-concession: {en: "Agree on a lower requirement.", ja: "要件の緩和を合意する。"}
 in-design: {en: "in this design", ja: "本設計"}
 advice.followed: {en: "As recommended.", ja: "推奨どおり。"}
 advice.acceptable: {en: "We have no objection to this choice.", ja: "この選択に支障はない。"}
@@ -65,7 +64,6 @@ effect.recovery: {en: "{incident}: {way} ({whom}).", ja: "{incident}: {way} ({wh
 effect.lost: {en: "{incident}: all data is lost ({whom}).", ja: "{incident}: 全データを喪失 ({whom})。"}
 effect.removes: {en: "Risk removed: {what}.", ja: "解消するリスク: {what}。"}
 effect.brings: {en: "New risk: {what}.", ja: "新たなリスク: {what}。"}
-missed.besides: {en: "{misses}.", ja: "{misses}。"}
 effect.exchanged.switch: {en: "other switches ({name})", ja: "スイッチの仕様変更 ({name})"}
 result.met: {en: "All requirements are then met.", ja: "判定は「達成」になる。"}
 result.met-if: {en: "The requirements are then met with conditions.", ja: "判定は「条件付き達成」になる。"}

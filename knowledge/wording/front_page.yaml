@@ -5,8 +5,6 @@ stays: {en: "The existing platform stays: {what}.", ja: "{what}は、既設の�
 changes: {en: "After the changes below, the existing platform consists of {what}.", ja: "既設の基盤は、後述の変更を行ったうえで、{what}として使用する。"}
 adds: {en: "We add {what}.", ja: "{what}を追加する。"}
 not-met: {en: "This design does not meet all requirements: {what}.", ja: "{what}ため、本設計には満たせない要件がある。"}
-fix: {en: "Our recommendation ({decision}): {what}.", ja: "対策として、「{what}」を推奨する ({decision})。"}
-fix.elsewhere: {en: "For the fix that we recommend, see {decision}.", ja: "推奨する対策は、{decision}に示す。"}
 two-layers: {en: "We use a guest cluster for {whom}, as requested; we advise against it ({decision}).", ja: "{whom}には、ご要望によりゲスト クラスターを採用するが、本書では推奨しない ({decision})。"}
 set-up.standby-servers: {en: "Build standby servers at {target} for {whom}.", ja: "{target}に、{whom}の待機用のサーバーを構築する。"}
 set-up.replication: {en: "Set up replication to {target} for {whom}: {method}.", ja: "{whom}について、{target}へのレプリケーションを設定する ({method})。"}

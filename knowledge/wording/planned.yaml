@@ -55,6 +55,16 @@ task.deployment: {en: "Change the deployment of {who} {change}.", ja: "{who}の�
 done.deployment: {en: "the deployment of {who} is changed {change}", ja: "{who}の構成を{change}変更する"}
 task.sql_edition: {en: "Change the SQL Server edition of {who} {change}.", ja: "{who}の SQL Server のエディションを{change}変更する。"}
 done.sql_edition: {en: "the SQL Server edition of {who} is changed {change}", ja: "{who}の SQL Server のエディションを{change}変更する"}
+# A fact that a fix presumes cannot be changed, only confirmed.
+task.fact: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
+done.fact: {en: "it is confirmed that {fact}", ja: "{fact}と確認する"}
+fact.stateful.no: {en: "{who} is stateless", ja: "{who}がステートレスである"}
+fact.cluster_aware.yes: {en: "{who} supports failover clustering", ja: "{who}がフェールオーバー クラスターに対応している"}
+fact.cluster_aware.generic: {en: "{who} can run as a generic clustered service", ja: "{who}を汎用サービスとしてクラスター化できる"}
+fact.round_trip.up-to-1: {en: "the round trip between {who} is 1 ms at most", ja: "{who}の間の往復遅延が 1 ms 以下である"}
+fact.places.round_trip.up-to-1: {en: "the round trip between the two locations of {who} is 1 ms at most", ja: "{who}の 2 か所の間の往復遅延が 1 ms 以下である"}
+fact.round_trip.up-to-5: {en: "the round trip between {who} is 5 ms at most", ja: "{who}の間の往復遅延が 5 ms 以下である"}
+fact.places.round_trip.up-to-5: {en: "the round trip between the two locations of {who} is 5 ms at most", ja: "{who}の 2 か所の間の往復遅延が 5 ms 以下である"}
 # Page one and the build plan.
 title: {en: To change, ja: 変更するもの}
 step: {en: Planned change, ja: 計画した変更}

@@ -29,6 +29,7 @@ lead.finding: {en: "Not met for {whom}: {what}.", ja: "{whom}には、「{what}�
 lead.guest_layer.guest-cluster: {en: "{whom} cannot run as a guest cluster.", ja: "{whom}はゲスト クラスターにできない。"}
 lead.platform.host-cluster: &no_cluster {en: "The hosts at {whom} cannot form a cluster.", ja: "{whom}ではホスト クラスターを構成できない。"}
 lead.platform.none: *no_cluster
+lead.witness.nothing: {en: "{whom} has no quorum witness.", ja: "{whom}にはクォーラム監視がない。"}
 lead.pair.none: {en: "No protection within the site meets the requirements of {whom}.", ja: "{whom}の要件を満たす、サイト内の保護方式がない。"}
 lead.second_copy.none: {en: "No replication method meets the requirements of {whom}.", ja: "{whom}の要件を満たす複製方式がない。"}
 passed-over: {en: "The rest of this design rules it out.", ja: "本設計のほかの構成とは両立しない。"}

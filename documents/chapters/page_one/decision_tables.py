@@ -16,6 +16,7 @@ from documents.chapters.page_one.titles import heading_or_bold_title, titled_tab
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
 from knowledge.briefing.answers.agreement import is_only_to_confirm
+from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.answers.page_one_risks import (
     ENDING_SUPPORT,
     NO_SPARE_HOST,
@@ -45,6 +46,7 @@ from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subj
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
 
 _BLANK = "–"
+_OF_PLAN = "plan.options"
 _MADE, _LEFT_OPEN = "own_words.made", "own_words.left-open"
 
 
@@ -96,6 +98,8 @@ def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
 def customer_decision_tables(context: Context) -> Iterator[str]:
     """Yield the tables of the decisions made and of the open ones; if signed, as they were then."""
     texts = customer_decision_texts(context.advice, context.language)
+    in_plan = _ids_told_by_plan(context)
+    texts = tuple(text for text in texts if text.numbered.id not in in_plan)
     as_signed = decisions_as_signed(context)
     signed = {own.id: own for own in as_signed or ()}
     is_recorded = as_signed is not None and bool(context.advice.design.signed[-1].decided)
@@ -121,6 +125,19 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
     is_older_signature = as_signed is not None and not is_recorded
     if is_older_signature and (raised or briefing_of(context.advice).conditions):
         yield context.text("approval.not-recorded")
+
+
+def _ids_told_by_plan(context: Context) -> set[str]:
+    """Return the decisions that move to chapter 2. A signed version keeps its tables whole."""
+    is_signed = decisions_as_signed(context) is not None
+    return set() if is_signed else {own.id for own in decisions_of_plan(context.advice)}
+
+
+def options_of_plan_table(context: Context) -> Iterator[str]:
+    """Yield the options for each row of the plan."""
+    ids = _ids_told_by_plan(context)
+    texts = customer_decision_texts(context.advice, context.language)
+    return _options_table(context, _OF_PLAN, [own for own in texts if own.numbered.id in ids])
 
 
 def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[str]:
@@ -192,7 +209,7 @@ def _table(
         head.append(context.text("own_words.column.remark"))
         cells = [[*row.cells, escape(row.remark) or _BLANK] for row in rows]
     if rows:
-        yield from titled_table(context, title, head, cells)
+        yield from titled_table(context, title, head, cells, level=4 if title == _OF_PLAN else 3)
 
 
 def lapsed_answers_table(context: Context) -> Iterator[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from itertools import groupby
 from math import ceil
 
@@ -16,6 +17,10 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Conditional
 from knowledge.briefing.incidents import workloads_with_assumed_requirement
 from knowledge.briefing.outcomes.misses import Miss
+from knowledge.briefing.outcomes.recoveries import Cell
+from knowledge.briefing.plan.model import Plan
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.plan.result import recoveries_before_and_after
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Event
@@ -25,6 +30,8 @@ from knowledge.text.briefing.what_happens import (
     Entry,
     incident_heading,
     standing_label,
+    targets_text,
+    whole_recovery_entry,
 )
 from knowledge.text.briefing.worded_table import (
     footnotes_for_rows,
@@ -56,38 +63,57 @@ def recovery_per_failure_table(context: Context) -> Iterator[str]:
     Each failure is named only in the first of its rows.
     """
     briefing, language = briefing_of(context.advice), context.language
-    rows = what_happens_rows(briefing.recovery_table, briefing.blueprint, language)
+    plan, head = plan_of(context.advice), what_happens_column_headings(language)
+    if plan and plan.steps:
+        table, later = recoveries_before_and_after(context.advice, plan)
+        rows = what_happens_rows(table, briefing.blueprint, language)
+        cells = [
+            _target_now_and_after_cells(context, plan, row.source.cell, after)
+            for row, after in zip(rows, later, strict=True)
+        ]
+        head[2:] = context.column_headings("target", "now", "after", area="plan")
+        notes = [context.text("plan.note"), *footnotes_for_rows(rows, language)[1:]]
+    else:
+        rows = what_happens_rows(briefing.recovery_table, briefing.blueprint, language)
+        cells = [[value_and_limit_cell(context, entry) for entry in row.entries] for row in rows]
+        notes = footnotes_for_rows(rows, language)
     if not rows:
         yield context.text("rationale.no-rows")
         return
     table_rows = [
-        [
-            " " if number else f"**{escape(failure)}**",
-            escape(row.systems),
-            *(value_and_limit_cell(context, entry) for entry in row.entries),
-        ]
-        for failure, members in groupby(rows, lambda row: row.failure)
-        for number, row in enumerate(members)
+        [" " if number else f"**{escape(failure)}**", escape(row.systems), *own]
+        for failure, members in groupby(zip(rows, cells, strict=True), lambda own: own[0].failure)
+        for number, (row, own) in enumerate(members)
     ]
-    yield from titled_table(
-        context, "briefing.title", what_happens_column_headings(language), table_rows
-    )
-    yield context.join_sentences(
-        [
-            *footnotes_for_rows(rows, language),
-            *_notes_on_assumed_requirements_and_conditions(context),
-        ]
-    )
+    yield from titled_table(context, "briefing.title", head, table_rows)
+    yield context.join_sentences([*notes, *_notes_on_assumed_requirements_and_conditions(context)])
 
 
-def missed_requirements_table(context: Context) -> Iterator[str]:
+def _target_now_and_after_cells(
+    context: Context, plan: Plan, now: Cell, after: Cell | None
+) -> list[str]:
+    language = context.language
+    today = whole_recovery_entry(now, context.blueprint, language)
+    later = whole_recovery_entry(after, briefing_of(plan.after).blueprint, language)
+    target = targets_text(now, language)
+    if after and (after.outage.limit, after.loss.limit) != (now.outage.limit, now.loss.limit):
+        limit = context.text("plan.new-target", what=targets_text(after, language))
+        later = replace(later, limit=limit)
+    elif later == today:
+        later = replace(later, text=context.text("plan.same"))
+    if later.standing is Standing.MET_IF:  # the opening names the conditions
+        later = replace(later, standing=Standing.MET)
+    return [target, value_and_limit_cell(context, today), value_and_limit_cell(context, later)]
+
+
+def missed_requirements_table(context: Context, level: int = 3) -> Iterator[str]:
     """Yield the table of the misses with their reasons, in the order of the briefing."""
     missed = briefing_of(context.advice).misses
     if lines := [line for miss in missed for line in _table_rows_for_miss(context, miss)]:
         head = context.column_headings(
             "event", "whom", "required", "expected", "status", area="front_page"
         )
-        yield from titled_table(context, "effects.misses", head, lines)
+        yield from titled_table(context, "effects.misses", head, lines, level)
 
 
 def value_and_limit_cell(context: Context, entry: Entry) -> str:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from documents.chapters import purchase, scope
 from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
-from documents.chapters.page_one import decision_tables, planned_changes, requirements
+from documents.chapters.page_one import decision_tables, plan, planned_changes, requirements
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.chapters.page_one.topology import fenced_mermaid_flowchart
 from documents.writing.context import Context
@@ -16,7 +16,7 @@ from documents.writing.markdown import escape, prose
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep
 from facts.question_bank import UNKNOWN
 from knowledge.briefing.answers.opening import (
-    decision_that_fixes_first_miss,
+    decisions_of_plan,
     decisions_on_built_guest_clusters,
     opposed_guest_cluster_decisions,
 )
@@ -26,19 +26,18 @@ from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.text.catalogue import LANGUAGES, join_with_catalogue_separators, phrase
 from knowledge.text.estate.machine_sets import join_names_with_and
+from knowledge.text.estate.order_lines import main_purchases_text
 from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import guest_protection_label
-from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.estate.verdict import (
+    headline_and_refused_wishes,
     headline_and_remarks,
     status_and_wish_sentences,
 )
-from knowledge.text.search.customer_decisions import decision_text
-from knowledge.text.sentences import first_sentence
+from knowledge.text.search.plan import plan_outcome_sentence
 
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
-_MAX_FIX_CHARACTERS = 120
 _ON_STANDBYS = copy_kind_ids_that_keep(Keeps.STANDBY)
 """The kinds of copy that a second running server keeps, so that no VM is replicated."""
 
@@ -61,14 +60,20 @@ def page_one_blocks(context: Context) -> Iterator[str]:
     yield from _project_background_paragraphs(context)
     yield _opening_paragraph(context)
     yield scope.scope_summary_paragraph(context)
+    yield from plan.recommended_changes_table(context)
     if "physical" in context.drawings:
         yield from figure_with_caption(context, context.drawings, "physical")
     elif context.sites:
         yield fenced_mermaid_flowchart(briefing_of(context.advice), context.language)
     yield from requirements.recovery_per_failure_table(context)
-    yield from requirements.missed_requirements_table(context)
+    has_plan = bool(decisions_of_plan(context.advice))
+    if not has_plan:
+        yield from requirements.missed_requirements_table(context)
     yield from planned_changes.planned_changes_section(context)
-    if purchases := purchase.purchase_summary_paragraph(context):
+    is_empty = has_plan and not main_purchases_text(
+        context.assessment.order_items, context.language
+    )
+    if not is_empty and (purchases := purchase.purchase_summary_paragraph(context)):
         yield heading_or_bold_title(context, "front_page.buy")
         yield purchases
     yield from decision_tables.main_risks_list(context)
@@ -76,9 +81,10 @@ def page_one_blocks(context: Context) -> Iterator[str]:
 
 
 def _opening_paragraph(context: Context) -> str:
-    """Return the result in bold, its fix, what is built, and where that is against our advice."""
+    """Return the result in bold, that of the plan, what is built and what we advise against."""
     advice, language = context.advice, context.language
-    headline, remarks = headline_and_remarks(briefing_of(advice), language)
+    opening = headline_and_refused_wishes if decisions_of_plan(advice) else headline_and_remarks
+    headline, remarks = opening(briefing_of(advice), language)
     layered = decisions_on_built_guest_clusters(advice)
     opposed = opposed_guest_cluster_decisions(advice)
     in_decisions = [
@@ -90,8 +96,8 @@ def _opening_paragraph(context: Context) -> str:
     names = [name for own in opposed for name in own.decision.workloads]
     texts = [
         f"**{escape(headline)}**",
-        _sentences_with_footnotes(context, remarks),
-        _recommended_fix_sentence(context),
+        plan.sentences_with_footnotes(context, remarks),
+        escape(plan_outcome_sentence(advice, language)),
         _hosts_per_site_sentences(context),
         *_copy_destination_sentences(context),
         _added_guest_methods_sentences_if_few(context, without=names),
@@ -100,18 +106,7 @@ def _opening_paragraph(context: Context) -> str:
         numbers = format_decision_numbers(context, [own.number for own in opposed])
         whom = context.display_names(names)
         texts.append(context.text("front_page.two-layers", whom=whom, decision=numbers))
-    return context.join_sentences([*texts, _sentences_with_footnotes(context, wishes)])
-
-
-def _recommended_fix_sentence(context: Context) -> str:
-    """Return the fix of the gravest miss. A long one is left to the table of decisions."""
-    if not (numbered := decision_that_fixes_first_miss(context.advice)):
-        return ""
-    label = decision_text(context.advice, numbered, context.language).choices[0].label
-    decision = format_decision_numbers(context, [numbered.number])
-    if len(label) > _MAX_FIX_CHARACTERS or first_sentence(label, context.language) != label:
-        return context.text("front_page.fix.elsewhere", decision=decision)
-    return context.text("front_page.fix", decision=decision, what=escape(label.rstrip(".。")))
+    return context.join_sentences([*texts, plan.sentences_with_footnotes(context, wishes)])
 
 
 def _project_background_paragraphs(context: Context) -> Iterator[str]:
@@ -119,14 +114,6 @@ def _project_background_paragraphs(context: Context) -> Iterator[str]:
         first, *others = map(escape, background.split("\n"))
         yield context.text("own_words.background", text=first)
         yield from others
-
-
-def _sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) -> str:
-    """Join sentences and add their footnotes. A record without a primary source gets none."""
-    return context.join_sentences(
-        context.with_citations(escape(text), record) if record and record.primary else escape(text)
-        for text, record in parts
-    )
 
 
 def _hosts_per_site_sentences(context: Context) -> str:

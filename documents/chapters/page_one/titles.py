@@ -18,10 +18,14 @@ def heading_or_bold_title(context: Context, title_key: str) -> str:
 
 
 def titled_table(
-    context: Context, title_key: str, head: Sequence[str], rows: Sequence[Sequence[str]]
+    context: Context,
+    title_key: str,
+    head: Sequence[str],
+    rows: Sequence[Sequence[str]],
+    level: int = 3,
 ) -> Iterator[str]:
     """Yield a table under its caption, or under a heading in a language without captions."""
     title = context.text(title_key)
     if not context.has_captions:
-        yield heading(3, title)
+        yield heading(level, title)
     yield from context.table_with_caption(title, head, rows)

@@ -5,35 +5,24 @@ from __future__ import annotations
 from knowledge.advice import Advice
 from knowledge.briefing.answers.agreement import agreement_on
 from knowledge.briefing.answers.decided_options import options_of
-from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
-from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.decision_kinds import Decision, Missed, Refused
-from knowledge.estate.assessment.model import Row
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
+from knowledge.briefing.decision_kinds import Unanswered
+from knowledge.briefing.plan.planning import plan_of
 
 _TWO_LAYERS = ("combined-clustering", "two-layers")
 
 
-def decision_that_fixes_first_miss(advice: Advice) -> NumberedDecision | None:
-    """Return the open decision about the gravest miss, if a fix has been found for it."""
-    briefing = briefing_of(advice)
-    for numbered in open_decisions(advice) if briefing.misses else ():
-        if _is_about_row(briefing.blueprint, numbered.decision, briefing.misses[0].rows[0]):
-            best = options_of(advice, numbered)[0]
-            return None if best.is_current or numbered.decision.is_postponed else numbered
-    return None
-
-
-def _is_about_row(blueprint: Blueprint, decision: Decision, row: Row) -> bool:
-    if not isinstance(decision, Refused | Missed):
-        return False
-    if any(row in remedy.rows for remedy in decision.remedies):
-        return True
-    if isinstance(decision, Missed):
-        return False
-    if row.ground and (row.workload or blueprint.clusters[row.cluster].site) in decision.names:
-        return True
-    return any(_is_about_row(blueprint, settled, row) for settled in decision.settles)
+def decisions_of_plan(advice: Advice) -> list[NumberedDecision]:
+    """Return the open faults and then the missing answers; nothing if no fault is open."""
+    plan = plan_of(advice)
+    if not (plan and plan.decisions):
+        return []
+    ids = {own.id for own in plan.decisions}
+    return [
+        own
+        for own in numbered_decisions(advice)
+        if own.decision.id in ids or (isinstance(own.decision, Unanswered) and not own.is_made)
+    ]
 
 
 def decisions_on_built_guest_clusters(advice: Advice) -> list[NumberedDecision]:

@@ -143,19 +143,35 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
 
 
 def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]:
-    """Number the plan first, and the rest by topic, so that a trade keeps its place when made."""
+    """Number the plan and missing answers, then advice that is not followed, then the rest."""
     replies = advice.design.own_words.replies
     found = decisions_by_reply_id(advice, customer_decisions_for(advice))
     topics = ("unanswered", *trades_by_topic(), *_CONDITIONS)
     places = dict.fromkeys(CURED_TOPICS, -1) | {topic: place for place, topic in enumerate(topics)}
     earlier = {new: old for old in replies for new in ids_standing_for(advice, old)[:1]}
-    ids = sorted(found, key=lambda key: places.get(found[key].topic, len(places)))
-    for number, key in enumerate(ids, 1):
+
+    def rank(key: str) -> tuple[bool, int]:
+        place = places.get(found[key].topic, len(places))
+        is_opposed = _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY))
+        return place > places["unanswered"] and not is_opposed, place
+
+    for number, key in enumerate(sorted(found, key=rank), 1):
         earlier_id = "" if key in replies else earlier.get(key, "")
         reply = replies.get(earlier_id or key, _NO_REPLY)
         yield NumberedDecision(
             number=number, id=key, decision=found[key], reply=reply, earlier_id=earlier_id
         )
+
+
+def _was_raised_against_advice(decision: Decision, reply: Reply) -> bool:
+    """Judge the design before the choice, so that a trade keeps its place when it is made."""
+    if not isinstance(decision, Trade) or decision.topic in _CONDITIONS:
+        return False
+    if reply.has_changed_design:
+        return reply.answer == ACCEPTED
+    return not any(
+        own.is_current and (own.is_recommended or own.is_acceptable) for own in decision.choices
+    )
 
 
 def ids_standing_for(advice: Advice, earlier_id: str) -> tuple[str, ...]:

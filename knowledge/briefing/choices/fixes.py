@@ -12,7 +12,7 @@ from knowledge.briefing.choices.concessions import fewer_recovered_systems, loos
 from knowledge.briefing.choices.fix_order import best_fix_first, is_known_to_cost_less
 from knowledge.briefing.choices.joined_cures import joined_cures, row_groups_to_cure
 from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
-from knowledge.briefing.choices.outcomes import advice_after_choice, advice_after_untried_fix
+from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.choices.ways_out import (
     completed_way,
     is_tried_in_full,
@@ -20,8 +20,6 @@ from knowledge.briefing.choices.ways_out import (
     works_as_it_is,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
-from knowledge.estate.blueprint.model import Cluster
-from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.cures import (
     cures_copying_controllers,
     cures_for_row,
@@ -32,7 +30,6 @@ from knowledge.search.fix_ranking import flaws_of
 from knowledge.search.fixed_facts import contradicts_specified_fact, facts_presumed
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variants import stated_design
-from knowledge.search.trials import is_small_design
 
 _MAX_CURES, _MAX_WAYS, _MAX_STARTS, _MAX_LARGE_STARTS = 2, 3, 5, 2
 
@@ -167,21 +164,3 @@ def _ways_out(
     advice: Advice, decision: Refused | Missed, starts: Iterable[Choice]
 ) -> Iterator[Choice]:
     return filter(None, (completed_way(advice, decision, start) for start in starts))
-
-
-def platforms_following_from(advice: Advice, fix: Choice) -> list[Cluster]:
-    """Return the hosts that a fix clusters or leaves standalone, unless its changes say so."""
-    changed = fix.changed_answers
-    told = {
-        at.label for at in changed if at.question.startswith(("shared_storage.", "wishes.platform"))
-    }
-    sites = {at.label for at in changed if at.entity == "site"} - told
-    clusters = blueprint_of(advice).clusters.values()
-    hosts = {own.site: own.hosts for own in clusters if own.site in sites and not own.clustered}
-    if not (hosts and is_small_design(advice)):
-        return []
-    return [
-        own
-        for own in blueprint_of(advice_after_choice(advice, fix)).clusters.values()
-        if own.site in hosts and (own.clustered or own.hosts != hosts[own.site])
-    ]

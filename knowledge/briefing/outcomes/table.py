@@ -66,7 +66,7 @@ def outcome_table(
             blueprint, systems, incident
         ).items():
             found = [by_workload[name] for name in names if name in by_workload]
-            rows = list(_rows_grouped_by_result(found))
+            rows = list(rows_grouped_by_result(found))
             if len(found) == len(names):
                 rows = _with_largest_row_as_rest(blueprint, rows)
             if rows:
@@ -88,7 +88,8 @@ def _workloads_by_lost_site_or_together(
     return {"": [system.workload for system in systems]}
 
 
-def _rows_grouped_by_result(recoveries: Iterable[Recovery]) -> Iterator[TableRow]:
+def rows_grouped_by_result(recoveries: Iterable[Recovery]) -> Iterator[TableRow]:
+    """Yield one row for all systems with the same result, the misses first."""
     alike = group_by_key(
         (_cell_without_limits_unless_missed(recovery.cell), recovery) for recovery in recoveries
     )

@@ -261,9 +261,7 @@ def status_reason_with_remarks(
         parts.append(phrase("assessment.machines", language, names=names, count=len(row.machines)))
     if row.missing:
         is_release = [key.question for key in row.missing] == ["product_release"]
-        what = _question_labels_with_subjects(
-            row.missing, row.workload, language, naming, blueprint
-        )
+        what = question_labels_with_subjects(row.missing, row.workload, language, naming, blueprint)
         wording = "assessment.missing.release" if is_release else "assessment.missing"
         parts.append(phrase(wording, language, what=what))
     return join_sentences(parts, language)
@@ -313,7 +311,7 @@ def reason_sentence_with_values(
     return phrase(f"assessment.reason.{reason}", language, **texts)
 
 
-def _question_labels_with_subjects(
+def question_labels_with_subjects(
     keys: Iterable[AnswerKey],
     row_workload: str,
     language: str,

@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.briefing.change_preview import group_protection_losses
-from knowledge.briefing.decision_kinds import Remedy
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.model import Cluster, Workload
+from knowledge.estate.blueprint.model import Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point
+from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.cures import Cure, cure_for_row, refusal_postpones_cure_in_large_design
 from knowledge.search.methods.rows import Method
 from knowledge.search.taking_cures import protection_lost_by_cure
@@ -34,7 +33,7 @@ from knowledge.text.estate.one_cluster import (
     join_sites_prerequisites_sentence,
 )
 from knowledge.text.estate.protection import application_copy_label
-from knowledge.text.explanation import answer_text, noted_name, option_label, product_release_name
+from knowledge.text.explanation import answer_text, noted_name, product_release_name
 from knowledge.text.sentences import (
     capitalise_first_letter,
     comma_list,
@@ -61,22 +60,13 @@ def cure_or_hint_text(
         return _full_cure_text(
             advice, row, cure, language, naming, with_side_effects=with_side_effects
         )
+    return hint_for_row(advice, row, language)
+
+
+def hint_for_row(advice: Advice, row: Row, language: str) -> str:
+    """Return what may help with a row that has no cure. This takes no search."""
     hint = _hint_text(advice, row, language)
     return hint and join_sentences([*_daily_change_advice(row, language), hint], language)
-
-
-def fix_step_text(
-    advice: Advice, step: Remedy, language: str, naming: Naming, *, is_assessed: bool
-) -> str:
-    """Return one step of a fix. Unless its effect ``is_assessed``, add what the search saw."""
-    assert step.cure
-    row = next((row for row in step.rows if row.assumed_change_at), step.rows[0])
-    row = replace(row, workload="") if step.plain_changes else step.rows[0]
-    if row.assumed_change_at or not is_assessed:
-        return _full_cure_text(advice, row, step.cure, language, naming, with_side_effects=True)
-    text = cure_text_without_effects(advice, row, step.cure, language, naming)
-    losses = side_effect_sentences(advice, row, step.cure, language, naming)
-    return join_sentences([text, *losses], language)
 
 
 def _full_cure_text(
@@ -121,7 +111,7 @@ def _hint_text(advice: Advice, row: Row, language: str) -> str:
 def _cure_text_with_result(
     advice: Advice, row: Row, cure: Cure, language: str, naming: Naming | None
 ) -> str:
-    limit = _relaxed_limit_text(cure.changes[-1], language) if cure.relaxes else ""
+    limit = _relaxed_limits_text(cure, language) if cure.relaxes else ""
     if cure.relaxes and not cure.reaches:
         return phrase("assessment.cure.concede", language, changes=limit)
     texts = [phrase("assessment.cure.nearest", language)] if cure.relaxes else []
@@ -152,25 +142,9 @@ def cure_text_without_effects(
     if cure.method:
         texts += _remarks_on_method(cure.method.row, language)
     if cure.relaxes:
-        texts.append(
-            phrase(
-                "change.relax", language, changes=_relaxed_limit_text(cure.changes[-1], language)
-            )
-        )
+        texts.append(phrase("change.relax", language, changes=_relaxed_limits_text(cure, language)))
         texts += barred_join_sentences(advice.design, row, language, naming)
     return join_sentences(texts, language)
-
-
-def platform_sentences(clusters: Iterable[Cluster], language: str) -> Iterator[str]:
-    """Say of the hosts of some sites whether they form a cluster after a fix."""
-    for cluster in clusters:
-        key = "clustered" if cluster.clustered else "standalone"
-        storage = (
-            option_label("host_storage", cluster.storage.kind, language)
-            if cluster.clustered
-            else ""
-        )
-        yield phrase(f"assessment.cure.hosts.{key}", language, site=cluster.site, storage=storage)
 
 
 def narrowing_warnings(sites: Sequence[str], language: str) -> Iterator[str]:
@@ -180,10 +154,18 @@ def narrowing_warnings(sites: Sequence[str], language: str) -> Iterator[str]:
         yield phrase("assessment.cure.narrows", language, sites=names)
 
 
-def _relaxed_limit_text(change: Change, language: str) -> str:
-    point, value = change
-    time = answer_text(point.question_definition, value, language)
-    return phrase(f"assessment.cure.limit.{point.question}", language, time=time)
+def _relaxed_limits_text(cure: Cure, language: str) -> str:
+    changes = dict((*(cure.method.needs if cure.method else ()), *cure.changes))
+    texts = [
+        phrase(
+            f"assessment.cure.limit.{point.question}",
+            language,
+            time=answer_text(point.question_definition, value, language),
+        )
+        for point, value in changes.items()
+        if is_recovery_target(point)
+    ]
+    return join_with_catalogue_separators(texts, language, "inquiry.changes.and")
 
 
 def side_effect_sentences(
@@ -206,7 +188,7 @@ def _cure_instruction_sentence(
     actions = [join_sites_instruction(cure.one_cluster, language)] if cure.one_cluster else []
     if cure.method:
         actions += instructions_for_changed_answers(
-            cure.method.needs,
+            [own for own in cure.method.needs if not (cure.relaxes and is_recovery_target(own[0]))],
             workload,
             language,
             stretched,

@@ -105,6 +105,9 @@ def _change_group_as_task_or_done_text(
         who = display_name_for_subjects(
             blueprint, [change.key.name for change in changes], language, entity
         )
+    fact = first_existing_phrase([f"planned.fact.{question}.{first.value}"], language, who=who)
+    if fact and first.today is None:
+        return phrase(f"planned.{form}.fact", language, fact=fact)
     if first.lowers_a_figure and first.question.kind == "count":
         keys = keys[-2:]  # the more specific sentences are about raising a figure
     return first_existing_phrase(

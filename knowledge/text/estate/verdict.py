@@ -76,6 +76,19 @@ def headline_and_remarks(briefing: Briefing, language: str) -> tuple[str, list[S
     return headline.text, remarks
 
 
+def headline_and_refused_wishes(briefing: Briefing, language: str) -> tuple[str, list[SourcedText]]:
+    """Return the result and what systems cannot have, for a page whose plan tells the rest."""
+    headline, remarks = headline_and_remarks(briefing, language)
+    is_denied = bool(briefing.assessment.denied_conditions)
+    remarks = remarks[:1] if is_denied else []
+    is_first_in_headline = not is_denied and briefing.overall_status is Standing.NOT_MET
+    for miss in briefing.misses[is_first_in_headline:]:
+        ground = miss.rows[0].ground
+        if ground and ground.option and miss.workloads and not ground.finding:
+            remarks.append(next(_sentences_on_miss(miss, briefing.blueprint, language)))
+    return headline, remarks
+
+
 def design_status_text(briefing: Briefing, language: str) -> str:
     """Return the standing of a design with its conditions or its first miss, without sources."""
     return join_sentences(

@@ -50,6 +50,13 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
     return phrase("deciding.order.cost", language, items=items, percent=change)
 
 
+def main_additions_text(effect: ChoiceEffect, language: str) -> str:
+    """List the main items that a fix adds. Its own words already name the upgrades."""
+    items = main_items_summed_by_kind(effect.added)
+    main = (item for item in items if item.kind not in (*MINOR_KINDS, Kind.UPGRADE))
+    return comma_list((_signed_item_text(item, _PLUS, language) for item in main), language)
+
+
 def _signed_item_text(item: Item, sign: str, language: str) -> str:
     if item.kind is Kind.UPGRADE and item.change:
         name = planned_change_texts_of_item(item, language)[0]

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from facts.question_bank import by_id
 from facts.sections.own_words import ACCEPTED, DECLINED
@@ -14,12 +14,12 @@ from knowledge.briefing.answers.agreement import Agreement, agreement_on, is_sho
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
-from knowledge.briefing.choices.fixes import platforms_following_from
 from knowledge.briefing.choices.locality import advice_before_choice
-from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.load import unordered_backup_bandwidths
+from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
-from knowledge.estate.assessment.model import TIMES, Measure, Row
+from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
 from knowledge.search.lasting_results import cached_across_keeping
@@ -32,34 +32,28 @@ from knowledge.text.estate.assessment import (
 )
 from knowledge.text.estate.conditions import condition_placeholder_values
 from knowledge.text.estate.cures import (
-    cure_or_hint_text,
-    fix_step_text,
+    hint_for_row,
     instructions_for_changed_answers,
     narrowing_warnings,
-    platform_sentences,
 )
 from knowledge.text.estate.machine_sets import (
     display_name_for_subjects,
+    join_names_with_and,
     name_for_vms_lacking,
 )
-from knowledge.text.estate.risks import risk_title
 from knowledge.text.explanation import answer_text, duration_text
+from knowledge.text.plan.fixes import FixWriter
+from knowledge.text.plan.problems import fault_title
 from knowledge.text.search.choice_effects import consequence_entries, order_change_text
 from knowledge.text.search.refusals import worded_refusals
-from knowledge.text.search.shared_sentences import (
-    common_leading_sentences,
-    group_subjects_by_shared_ending,
-)
 from knowledge.text.sentences import (
     capitalise_first_letter,
     comma_list,
     insert_before_final_full_stop,
     join_phrases_for_table_cell,
     join_sentences,
-    split_into_sentences,
 )
 
-_T = TypeVar("_T")
 _NAMED_WITH_VALUES = ("single-switch", "unstated-round-trip")
 """The topics whose choices set another answer in each design, which their names then give."""
 
@@ -125,27 +119,13 @@ def decision_subject(advice: Advice, decision: kinds.Decision, language: str) ->
     words = _DecisionWriter(advice, language)
     if isinstance(decision, kinds.Unanswered):
         return _unanswered_question_text(words, decision)
-    if isinstance(decision, kinds.Missed) and decision.fault:
-        whom = words.name_subjects_of_rows([row for own in decision.remedies for row in own.rows])
-        what = risk_title(advice, decision.fault.findings, language)
-        return words.decision_phrase("subject", what=what, whom=whom)
-    if isinstance(decision, kinds.Missed):
-        return _subject_of_miss(words, decision)
+    if isinstance(decision, kinds.Refused | kinds.Missed):
+        return fault_title(advice, decision, language)
     subject = phrase(f"trades.{decision.topic}", language)
     if not (names := decision.sites or decision.workloads):
         return subject
     whom = words.name_subjects(names, "site" if decision.sites else "workload")
     return words.decision_phrase("subject", what=subject, whom=whom)
-
-
-def _subject_of_miss(words: _DecisionWriter, decision: kinds.Missed) -> str:
-    rows = [row for remedy in decision.named for row in remedy.rows]
-    reasons = {row.reason for row in rows}
-    keys = [f"title.{reason}" for reason in reasons if len(reasons) == 1]
-    if all(row.measure is Measure.SUPPORT for row in rows):
-        keys.append("title.support")
-    title = words.first_existing_decision_phrase(*keys, whom=words.name_subjects_of_rows(rows))
-    return title or _missed_requirements_clause(words, decision.named)
 
 
 def open_decision_lines(advice: Advice, language: str) -> list[str]:
@@ -183,31 +163,6 @@ class _DecisionWriter:
 
     def name_subjects_of_rows(self, rows: Sequence[Row], *, start: bool = False) -> str:
         return subject_names_of_rows(rows, blueprint_of(self.advice), self.language, start=start)
-
-    def merge_texts_of_subjects(
-        self, subjects_by_text: Mapping[str, list[_T]], naming: Callable[..., str]
-    ) -> str:
-        """Merge texts that each apply to some subjects into one text.
-
-        Their common first sentences come once. The rest of each text follows the names of its
-        subjects.
-        """
-        if len(subjects_by_text) == 1:
-            return next(iter(subjects_by_text))
-        split = [split_into_sentences(text, self.language) for text in subjects_by_text]
-        texts = common_leading_sentences(split)
-        names = [naming(subjects, start=True) for subjects in subjects_by_text.values()]
-        rests = group_by_key(
-            (whom, part)
-            for whom, parts in zip(names, split, strict=True)
-            for part in parts[len(texts) :]
-        )
-        for subjects, rest in group_subjects_by_shared_ending(rests):
-            whom, what = comma_list(subjects, self.language), join_sentences(rest, self.language)
-            texts.append(
-                self.decision_phrase("each", whom=whom, what=what) if len(set(names)) > 1 else what
-            )
-        return join_sentences(texts, self.language)
 
 
 def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> DecisionText:
@@ -256,6 +211,7 @@ def _cached_choice_text(
     if not isinstance(decision, kinds.Refused | kinds.Missed):
         return _choice_text(words, numbered, choice)
     state = (
+        numbered.number,
         numbered.is_made,
         decision.is_postponed,
         effect_of_choice(advice, numbered, choice) is None,
@@ -280,15 +236,13 @@ def _choice_text(
     texts = [*consequence_entries(assessed, effect, language, note=note)] if effect else [note]
     if isinstance(decision, kinds.Conditional) and choice.id == CONFIRM:
         texts, effect = [] if choice.is_current else [_how_to_confirm(words, decision)], None
+    if effect and choice.tried and not choice.withdraws:
+        texts = texts if any(texts) else [phrase("plan.settled", language)]
+        texts.insert(0, _needed_steps_text(advice, choice, language))
     texts.append(_drawback_text(decision, choice, language))
-    if isinstance(decision, kinds.Refused) and choice.is_current:
-        remedies = [remedy for own in (decision, *decision.settles) for remedy in own.remedies]
-        if remedies:
-            misses = _missed_requirements_clause(words, remedies)
-            texts = [words.decision_phrase("missed.besides", misses=misses)]
     has_no_way = choice.is_current and choice.is_recommended and not numbered.is_made
     if isinstance(decision, kinds.Refused | kinds.Missed) and has_no_way:
-        remedy = join_sentences(dict.fromkeys(_hints(words, decision)), language)
+        remedy = hints_text(advice, decision, language)
         texts = [words.decision_phrase("remedy", remedy=remedy)] if remedy else texts
     consequence = join_sentences(dict.fromkeys(texts), language)
     order = order_change_text(effect, language) if effect else ""
@@ -350,17 +304,11 @@ def choice_instruction(
     words = _DecisionWriter(advice, language)
     if decision.is_postponed and not choice.is_current:
         return words.decision_phrase("postponed")
-    is_fix = isinstance(decision, kinds.Refused | kinds.Missed)
-    platforms = platform_sentences(
-        platforms_following_from(advice, choice) if is_fix else (), language
-    )
-    if choice.remedies:
-        cures = _cures_text(words, decision, choice, is_assessed=is_assessed)
-        return join_sentences([cures, *platforms], language)
-    warnings = [*narrowing_warnings(choice.narrowed_sites, language)]
-    if isinstance(decision, kinds.Refused) and choice.is_concession and not warnings:
-        warnings.append(words.decision_phrase("concession"))
-    return join_sentences([*warnings, _choice_label(words, decision, choice), *platforms], language)
+    if isinstance(decision, kinds.Fault) and not choice.is_current and choice.id != kinds.ACCEPT:
+        net = NetFix(decision.raised_in or advice, choice)
+        return FixWriter(net, language).label(with_risks=not is_assessed)
+    warnings = narrowing_warnings(choice.narrowed_sites, language)
+    return join_sentences([*warnings, _choice_label(words, decision, choice)], language)
 
 
 def _choice_label(words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice) -> str:
@@ -400,41 +348,27 @@ def _choice_label(words: _DecisionWriter, decision: kinds.Decision, choice: kind
     )
 
 
-def _cures_text(
-    words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice, *, is_assessed: bool
-) -> str:
-    """Return the cures of a choice. Unless its effect is assessed, they say what the search saw."""
-    language = words.language
-    assert isinstance(decision, kinds.Refused | kinds.Missed)
-    concerned = {row.workload for remedy in decision.remedies for row in remedy.rows} - {""}
-    texts: list[str] = []
-    cures: dict[str, list[Row]] = {}
-    for remedy, before in ((own, choice.trial.before) for own in choice.remedies):
-        text = fix_step_text(before, remedy, language, words.name_subjects, is_assessed=is_assessed)
-        if remedy.plain_changes:  # these name their own subjects
-            texts.append(text)
-        else:
-            cures.setdefault(text, []).extend(remedy.rows)
-    if cures:
-        text = words.merge_texts_of_subjects(cures, words.name_subjects_of_rows)
-        rows, *others = cures.values()
-        if not others and concerned - {row.workload for row in rows}:
-            whom = words.name_subjects_of_rows(rows, start=True)
-            text = words.decision_phrase("each", whom=whom, what=text)
-        texts.append(text)
-    return join_sentences(texts, language)
+def hints_text(advice: Advice, fault: kinds.Refused | kinds.Missed, language: str) -> str:
+    """Return what may help where no change was found that works."""
+    state = fault.raised_in or advice
+    texts = [hint_for_row(state, remedy.rows[0], language) for remedy in fault.remedies]
+    if isinstance(fault, kinds.Refused):
+        texts += (
+            risks.strip_commands_in_parentheses(refusal.remedy)
+            for refusal in worded_refusals(advice, language)
+            if not set(refusal.names).isdisjoint(fault.names)
+        )
+    return join_sentences(dict.fromkeys(texts), language)
 
 
-def _hints(words: _DecisionWriter, decision: kinds.Refused | kinds.Missed) -> Iterator[str]:
-    """Yield what may help where no change was found that works."""
-    advice, language = words.advice, words.language
-    for remedy in decision.remedies:
-        if not remedy.cure:
-            yield cure_or_hint_text(advice, remedy.rows[0], language, words.name_subjects)
-    if isinstance(decision, kinds.Refused):
-        for refusal in worded_refusals(advice, language):
-            if not set(refusal.names).isdisjoint(decision.names):
-                yield risks.strip_commands_in_parentheses(refusal.remedy)
+def _needed_steps_text(advice: Advice, fix: kinds.Choice, language: str) -> str:
+    """Name the earlier changes of the plan that the effect of a fix includes."""
+    ids = {step.id for step in steps_needed_by(advice, fix)}
+    numbers = [str(own.number) for own in numbered_decisions(advice) if own.decision.id in ids]
+    if not numbers:
+        return ""
+    key = "plan.needs.one" if len(numbers) == 1 else "plan.needs.many"
+    return phrase(key, language, numbers=join_names_with_and(numbers, language))
 
 
 def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
@@ -447,25 +381,6 @@ def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
     for key, mbps in unordered_backup_bandwidths(blueprint_of(words.advice), condition).items():
         texts.append(words.first_existing_decision_phrase(f"restore-hosts.{key}", mbps=f"{mbps:,}"))
     return join_sentences(texts, words.language)
-
-
-def _missed_requirements_clause(words: _DecisionWriter, remedies: Iterable[kinds.Remedy]) -> str:
-    """Say which systems miss which requirements. Those with the same misses share a clause."""
-    rows: dict[tuple[str, str], list[Row]] = {}
-    for remedy in remedies:
-        what = measure_and_event_text(remedy.rows[0], words.language)
-        rows.setdefault((remedy.rows[0].status, what), []).extend(remedy.rows)
-    missed_by = group_by_key(
-        ((status, words.name_subjects_of_rows(found, start=True)), what)
-        for (status, what), found in rows.items()
-    )
-    entries = (
-        words.decision_phrase(
-            f"missed.{status}", whom=whom, what=comma_list(missed, words.language)
-        )
-        for (status, whom), missed in missed_by.items()
-    )
-    return join_phrases_for_table_cell(entries, words.language)
 
 
 def _unanswered_question_text(words: _DecisionWriter, decision: kinds.Unanswered) -> str:

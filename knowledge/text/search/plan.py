@@ -2,52 +2,126 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from knowledge.advice import Advice
-from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
+from knowledge.briefing.answers.opening import decisions_of_plan
+from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.decision_kinds import Choice
+from knowledge.briefing.choices.outcomes import effect_between
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Unanswered
+from knowledge.briefing.outcomes.misses import is_memory_check_skipped
+from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.plan.result import conditions_besides_plan, leaves_only_accepted_misses
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.cures import instructions_for_changed_answers
-from knowledge.text.search.customer_decisions import choice_instruction, decision_subject
+from knowledge.text.estate.assessment import question_labels_with_subjects
+from knowledge.text.estate.refusal_grounds import SourcedText
+from knowledge.text.estate.verdict import verdict_conditions_text
+from knowledge.text.plan.fixes import FixWriter
+from knowledge.text.plan.problems import problem_sentences
+from knowledge.text.search.choice_effects import main_additions_text
+from knowledge.text.search.customer_decisions import hints_text
+from knowledge.text.sentences import insert_before_final_full_stop, join_sentences
 
 
 class PlanRow(NamedTuple):
-    """One cause, the record behind it, and the change that we recommend."""
+    """One cause or missing answer, and our change: ``concession`` and ``work``."""
 
     numbered: NumberedDecision
-    problem: str
-    record: Guidance | None
-    change: str
+    causes: tuple[SourcedText, ...]
+    concession: str
+    work: str
+    language: str
+
+    @property
+    def problem(self) -> str:
+        """The causes as one text."""
+        return join_sentences((own.text for own in self.causes), self.language)
+
+    @property
+    def record(self) -> Guidance | None:
+        """The first record behind the problem."""
+        return next((own.record for own in self.causes if own.record), None)
+
+    @property
+    def change(self) -> str:
+        """The whole change as one text."""
+        return join_sentences([self.concession, self.work], self.language)
 
 
 def plan_rows(advice: Advice, language: str) -> tuple[PlanRow, ...]:
-    """Return a row for each cause, in the order of the work; none without a plan."""
-    plan = plan_of(advice)
-    return tuple(
-        PlanRow(
-            numbered,
-            decision_subject(advice, own, language),
-            None,
-            choice_instruction(advice, own, own.best_fix, language) if own.fixes else "–",
-        )
-        for numbered, own in zip(numbered_decisions(advice), plan.decisions if plan else ())
-    )
+    """Return a row for each cause in the order of the work, then for each missing answer."""
+    rows = (_row(advice, numbered, language) for numbered in decisions_of_plan(advice))
+    return advice.once(f"plan rows {language}", lambda: tuple(rows))
+
+
+def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
+    fault = numbered.decision
+    if isinstance(fault, Unanswered):
+        what = question_labels_with_subjects(fault.keys, "", language, None, blueprint_of(advice))
+        missing = SourcedText(phrase("assessment.missing", language, what=what))
+        return PlanRow(numbered, (missing,), "", phrase("plan.enter", language), language)
+    assert isinstance(fault, Refused | Missed)
+    causes = tuple(dict.fromkeys(problem_sentences(advice, fault, language)))
+    if not fault.has_recommended_fix:
+        work = join_sentences(_instead_of_fix(advice, fault, language), language)
+        return PlanRow(numbered, causes, "", work, language)
+    net = NetFix(advice, fault.best_fix)
+    words = FixWriter(net, language)
+    concession = join_sentences(words.concessions(), language)
+    work = join_sentences(words.actions(), language)
+    is_only_resized = len(net.figures) == len(net.answers) and not (net.methods or net.platforms)
+    effect = None if is_only_resized else effect_between(net.before, net.after)
+    if added := effect and main_additions_text(effect, language):
+        alone = phrase("deciding.order.labelled", language, order=added)
+        work = insert_before_final_full_stop(work, f"({added})") if work else alone
+    work = join_sentences([work, *words.caveats(with_risks=True)], language)
+    return PlanRow(numbered, causes, concession, work, language)
+
+
+def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> Iterator[str]:
+    if fault.is_postponed:
+        yield phrase("deciding.postponed", language)
+    elif fault.rows and all(row.only_lacks_answers for row in fault.rows):
+        yield phrase("plan.enter", language)
+    else:
+        yield phrase("plan.no-fix", language)
+        if fault.fixes:
+            yield FixWriter(NetFix(advice, fault.best_fix), language).label(with_risks=True)
+        else:
+            yield hints_text(advice, fault, language)
 
 
 def plan_outcome_sentence(advice: Advice, language: str) -> str:
-    """Return the result after the plan; empty without a plan."""
+    """Return the assessed result after the plan; empty if no fault is open."""
     plan = plan_of(advice)
-    if not plan:
+    if not (plan and plan.decisions):
         return ""
-    return phrase(f"deciding.result.{briefing_of(plan.after).overall_status}", language)
+    partial = phrase("plan.partial", language) if plan.is_partial else ""
+    if not (count := len(plan.steps)):
+        return partial or phrase("plan.no-steps", language)
+    relaxing = sum(step.best_fix.is_concession for step in plan.steps)
+    key = f"plan.with.{'one' if count == 1 else 'many'}.{min(relaxing, 2)}"
+    changes = phrase(key, language, count=count, relaxing=relaxing)
+    after, is_accepted = briefing_of(plan.after), leaves_only_accepted_misses(advice, plan)
+    status = after.assessment.status
+    texts = [
+        phrase(f"plan.then.{'accepted' if is_accepted else status}", language, changes=changes)
+    ]
+    if status.is_met or is_accepted:
+        if conditions := conditions_besides_plan(advice, plan):
+            what = verdict_conditions_text(after.blueprint, conditions, language)
+            texts.append(phrase("plan.provided", language, what=what))
+        if is_memory_check_skipped(after.assessment):
+            texts.append(phrase("assessment.verdict.unsized", language))
+    return join_sentences([*texts, partial], language)
 
 
 def relaxed_target_texts(advice: Advice, fixes: Iterable[Choice], language: str) -> list[str]:
-    """Return a text for each target that some fixes relax."""
-    changes = [own for fix in fixes for cure in fix.cures for own in cure.relaxed_limits]
-    return instructions_for_changed_answers(changes, "", language)
+    """Return a sentence for each requirement that some fixes lower."""
+    writers = (FixWriter(NetFix(advice, fix), language) for fix in fixes)
+    return [text for words in writers for text in words.concessions()]

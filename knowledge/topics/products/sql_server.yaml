@@ -87,6 +87,18 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: sql-availability-replica-in-azure
+  en: >-
+    For disaster recovery in Azure, an availability group can have a secondary replica on an Azure VM.
+  ja: >-
+    Azure を災害対策に使用する場合、可用性グループのセカンダリ レプリカを Azure VM に配置できる。
+  sources:
+    - {id: site-recovery-sql, section: Integrate with SQL Server Always On for replication to Azure}
+  applies: {product: {sql-server: ">=2012"}}
+  strength: optional
+  certainty: stated
+  checked: 2027-01-02
+
 - id: sql-own-copies
   en: >-
     SQL Server can keep a replica of its databases itself, through database mirroring, log shipping,

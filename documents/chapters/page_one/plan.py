@@ -1,0 +1,58 @@
+"""The plan on page one, and the section with its alternatives and all unmet requirements."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from documents.chapters.changes import decisions_as_signed
+from documents.chapters.page_one.decision_tables import options_of_plan_table
+from documents.chapters.page_one.requirements import missed_requirements_table
+from documents.chapters.page_one.titles import titled_table
+from documents.writing.context import Context
+from documents.writing.markdown import escape
+from documents.writing.outline import Section
+from knowledge.briefing.answers.opening import decisions_of_plan
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.text.estate.refusal_grounds import SourcedText
+from knowledge.text.search.plan import plan_rows
+
+
+def recommended_changes_table(context: Context) -> Iterator[str]:
+    """Yield a row for each cause with its change, and say where the alternatives are."""
+    plan = plan_of(context.advice)
+    rows = [
+        [
+            str(row.numbered.number),
+            sentences_with_footnotes(context, row.causes),
+            context.join_sentences(
+                [row.concession and f"**{escape(row.concession)}**", escape(row.work)]
+            ),
+        ]
+        for row in plan_rows(context.advice, context.language)
+    ]
+    if not (plan and rows):
+        return
+    head = context.column_headings("number", "problem", "change", area="plan")
+    yield from titled_table(context, "plan.title", head, rows)
+    notes = [context.text("plan.not-ordered")] if plan.steps else []
+    if decisions_as_signed(context) is None:
+        notes.append(context.text("plan.alternatives", number=context.section_number(SECTION.key)))
+    yield context.join_sentences(notes)
+
+
+def sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) -> str:
+    """Join sentences and add their footnotes. A record without a primary source gets none."""
+    return context.join_sentences(
+        context.with_citations(escape(text), record) if record and record.primary else escape(text)
+        for text, record in parts
+    )
+
+
+def _misses_and_alternatives(context: Context) -> Iterator[str]:
+    yield from missed_requirements_table(context, level=4)
+    yield from options_of_plan_table(context)
+
+
+SECTION = Section(
+    "fixes", _misses_and_alternatives, lambda context: decisions_of_plan(context.advice)
+)

@@ -1,0 +1,98 @@
+"""What shows the cause of a fault, and why a target is out of reach."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import StrEnum
+from typing import NamedTuple
+
+from knowledge.advice import Advice
+from knowledge.briefing.decision_kinds import Missed, Refused
+from knowledge.briefing.plan.net_fix import AZURE, NetFix
+from knowledge.estate.assessment.model import TIMES, Measure, Row
+from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.explain.grounds import Ground, first_refusal_cause_by_subject
+from knowledge.search.closest_figures import is_beyond_every_method
+from knowledge.search.methods.designs import chosen_method
+
+
+class Evidence(NamedTuple):
+    """The rows that show a cause, and a blueprint that has their systems and clusters."""
+
+    blueprint: Blueprint
+    rows: list[Row]
+
+
+class Barrier(StrEnum):
+    """Why the plan relaxes a target."""
+
+    DISTANCE = "distance"
+    FAILOVER_TIME = "failover-time"
+    SQL_IN_AZURE = "sql-in-azure"
+    NO_METHOD = "no-method"
+
+
+RECORD_OF_BARRIER = {
+    Barrier.DISTANCE: "replicated-storage-loses-nothing-nearby",
+    Barrier.SQL_IN_AZURE: "sql-availability-replica-in-azure",
+}
+
+
+def evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
+    """Return the rows on the first requirement of a fault. An earlier step may have raised them."""
+    named = fault.named if isinstance(fault, Missed) else ()
+    rows = [row for own in named if not own.cured_along for row in own.rows]
+    rows = rows or fault.rows_to_cure or fault.rows
+    for blueprint in map(blueprint_of, (advice, fault.raised_in or advice)):
+        known = [
+            row
+            for row in rows
+            if not row.workload or row.workload in blueprint.workloads
+            if not row.cluster or row.cluster in blueprint.clusters
+        ]
+        if known:
+            first = known[0]
+            measures = TIMES if first.measure in TIMES else (first.measure,)
+            alike = [row for row in known if row.event is first.event and row.measure in measures]
+            return Evidence(blueprint, alike)
+    return Evidence(blueprint_of(advice), [])
+
+
+def ground_of(advice: Advice, refusal: Refused) -> Ground | None:
+    """Return the first cause of a refusal."""
+    kind = "site" if refusal.sites else "workload"
+    grounds = (
+        ground
+        for state in (refusal.raised_in or advice, advice)
+        for (name, _), ground in first_refusal_cause_by_subject(state, kind).items()
+        if name in refusal.names
+    )
+    return next(grounds, None)
+
+
+def barriers_of(advice: Advice, fault: Refused | Missed) -> list[Barrier]:
+    """Return why the recommended fix is a concession; nothing if it is none."""
+    if not (fault.has_recommended_fix and fault.best_fix.is_concession):
+        return []
+    net = NetFix(advice, fault.best_fix)
+    found = {own for row in fault.rows for own in _barriers_of_row(net, row)}
+    return [own for own in Barrier if own in found] or [Barrier.NO_METHOD]
+
+
+def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:
+    if row.required is None or not (workload := net.new.workloads.get(row.workload)):
+        return
+    if is_beyond_every_method(row):
+        yield Barrier.FAILOVER_TIME
+    if row.event is not Event.SITE:
+        return
+    is_near = any(
+        workload.site in link.between and link.answers.get("round_trip") in ("up-to-1", "up-to-5")
+        for link in net.before.design.links
+    )
+    if (row.measure, row.required) == (Measure.RPO, 0) and not is_near:
+        yield Barrier.DISTANCE
+    is_in_azure = chosen_method(workload, Event.SITE) == AZURE
+    if row.measure is Measure.RTO and workload.product == "sql-server" and is_in_azure:
+        yield Barrier.SQL_IN_AZURE

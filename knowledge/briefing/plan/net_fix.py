@@ -1,0 +1,145 @@
+"""What a fix changes, read from the two designs of its trial. That judges no further design."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cached_property
+from typing import NamedTuple
+
+from facts.question_bank import NO_LIMIT
+from knowledge.advice import Advice, Noted
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.decision_kinds import Choice
+from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Cluster, Event, Workload
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Change, Point, answer_at
+from knowledge.search.comparison.protection import method_key
+from knowledge.search.cure_goal import firm_warnings
+from knowledge.search.cure_trials import is_recovery_target
+from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
+
+AZURE = "azure-site-recovery"
+_TWO_LAYERS = "combined-clustering"
+_EVENT_OF_WISH = {"wishes.guest_layer": Event.HOST, "wishes.second_copy": Event.SITE}
+
+
+class NewFigure(NamedTuple):
+    """A size or a recovery target before and after a fix."""
+
+    point: Point
+    was: int
+    now: int
+
+
+class NetFix:
+    """The net difference of a fix. One without a trial has only its changed answers."""
+
+    def __init__(self, advice: Advice, fix: Choice) -> None:
+        self.fix = fix
+        self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
+        self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
+
+    @cached_property
+    def answers(self) -> list[Change]:
+        """The changed answers, apart from presumed facts and those that only select a method."""
+        presumed = dict(self.fix.presumes)
+        return [
+            (point, value)
+            for point, value in self.fix.changed_answers.items()
+            if value is not None and point not in presumed and not self._selects_method(point)
+        ]
+
+    def _selects_method(self, point: Point) -> bool:
+        if point.question == "offsite.azure":
+            return any(
+                (own.site, chosen_method(own, event)) == (point.label, AZURE)
+                for event, own in self.methods
+            )
+        events = {event for event, own in self.methods if own.name == point.label}
+        if point.question == "deployment":
+            return Event.HOST in events
+        return _EVENT_OF_WISH.get(point.question) in events
+
+    @cached_property
+    def figures(self) -> list[NewFigure]:
+        """The answers that replace one figure by another."""
+        found = []
+        for point, now in self.answers:
+            owners = self.old.workloads if point.entity == "workload" else self.old.sites
+            if isinstance(now, int) and all(name in owners for name in point.names):
+                was = answer_at(self.before, point).value
+                if isinstance(was, int) and was != now and NO_LIMIT not in (was, now):
+                    found.append(NewFigure(point, was, now))
+        return found
+
+    @property
+    def targets(self) -> list[NewFigure]:
+        """The recovery targets that are relaxed."""
+        return [own for own in self.figures if is_recovery_target(own.point) and own.now > own.was]
+
+    @cached_property
+    def platforms(self) -> list[Cluster]:
+        """The hosts that get another platform, or that grow and still form no cluster."""
+        return [
+            now
+            for name, now in self.new.clusters.items()
+            if (was := self.old.clusters.get(name))
+            if was.clustered != now.clustered
+            or (was.storage.kind != now.storage.kind if now.clustered else was.hosts != now.hosts)
+        ]
+
+    @cached_property
+    def methods(self) -> list[tuple[Event, Workload]]:
+        """The systems that get another method against an event, as they are afterwards."""
+        return [*self._methods()] if self.fix.tried else []
+
+    def _methods(self) -> Iterator[tuple[Event, Workload]]:
+        asked = {(_EVENT_OF_WISH.get(at.question), at.label) for at in self.fix.changed_answers}
+        asked.update(
+            (own.cure.method.row.event, own.cure.method.table.name)
+            for own in self.fix.remedies
+            if own.cure and own.cure.method
+        )
+        rebuilt = {cluster.site for cluster in self.platforms}
+        for event in (Event.HOST, Event.SITE):
+            for name, now in self.new.workloads.items():
+                was, method = self.old.workloads.get(name), chosen_method(now, event)
+                is_other = was is None or method_key(was, event) != method_key(now, event)
+                is_implied = event is Event.HOST and (
+                    now.site in rebuilt
+                    if method == HOST_CLUSTER
+                    else not is_guest_level_method(method)
+                    and method == chosen_method(now, Event.SITE)
+                )
+                if method and ((event, name) in asked or (is_other and not is_implied)):
+                    yield event, now
+
+    @property
+    def sites_to_measure(self) -> list[str]:
+        """The sites on whose assumed daily change the fix rests."""
+        rows = (row for remedy in self.fix.remedies for row in remedy.rows)
+        return sorted({row.assumed_change_at for row in rows if row.assumed_change_at})
+
+    @property
+    def new_warnings(self) -> list[Noted]:
+        """The kinds of warning that the fix brings, apart from a second layer of clusters."""
+        known = {_TWO_LAYERS, *(own.id for own in firm_warnings(self.before))}
+        return [*{own.id: own for own in firm_warnings(self.after) if own.id not in known}.values()]
+
+    @cached_property
+    def added_guest_clusters(self) -> list[str]:
+        """The systems that get a guest cluster on a host cluster, which we discourage."""
+        was, now = (
+            {own.name for own in firm_warnings(advice) if own.id == _TWO_LAYERS}
+            for advice in (self.before, self.after)
+        )
+        return sorted(now - was)
+
+    @property
+    def outage_without_guest_clusters(self) -> float | None:
+        """The worst downtime of those systems if the host cluster restarts them, if known."""
+        recoveries = briefing_of(self.before).recoveries_by_workload(Incident.HOST)
+        found = (recoveries.get(name) for name in self.added_guest_clusters)
+        restarts = (own.cell.outage.worst for own in found if own and own.own_way is Way.RESTART)
+        return max(filter(None, restarts), default=None)

@@ -1,0 +1,74 @@
+"""The result after the plan, beside that of today."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from knowledge.advice import Advice
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.needed_steps import problem_key, problems_of, problems_raised
+from knowledge.briefing.outcomes.recoveries import Cell, Recovery
+from knowledge.briefing.outcomes.table import Section, Table, TableRow, rows_grouped_by_result
+from knowledge.briefing.plan.model import Plan
+from knowledge.estate.assessment.conditions import Condition
+from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.search.comparison.protection import later_workload_by_earlier_name
+
+
+def conditions_besides_plan(advice: Advice, plan: Plan) -> list[Condition]:
+    """Return the conditions after the plan, apart from carrying out the plan itself."""
+    today, found = briefing_of(advice).blueprint.planned, []
+    for condition in briefing_of(plan.after).conditions:
+        changes = tuple(own for own in condition.changes if today.get(own.key) == own)
+        if changes or not condition.changes:
+            found.append(replace(condition, changes=changes))
+    return found
+
+
+def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:
+    """Tell whether something stays unmet after the plan, and the customer has accepted it all."""
+    accepted = {
+        problem
+        for decision in plan.accepted
+        for own in (decision, *decision.settles)
+        for problem in (*problems_raised(advice, own), *map(problem_key, own.rows))
+    }
+    left, rows = problems_of(plan.after), briefing_of(plan.after).assessment.rows
+    return bool(left) and left <= accepted and all(row.status.is_known for row in rows)
+
+
+def recoveries_before_and_after(advice: Advice, plan: Plan) -> tuple[Table, list[Cell | None]]:
+    """Return today's table, divided where the plan makes a difference, and the later cells."""
+    table, sections, cells = briefing_of(advice).recovery_table, [], []
+    for section in table.sections:
+        pairs = [*_rows_with_later_cells(advice, plan, section)]
+        sections.append(replace(section, rows=tuple(row for row, _ in pairs)))
+        cells += [cell for _, cell in pairs]
+    return replace(table, sections=tuple(sections)), cells
+
+
+def _rows_with_later_cells(
+    advice: Advice, plan: Plan, section: Section
+) -> Iterator[tuple[TableRow, Cell | None]]:
+    today = briefing_of(advice).recoveries_by_workload(section.incident)
+    later = {own.workload: own for own in _later_recoveries(advice, plan, section.incident)}
+    for row in section.rows:
+        alike = rows_grouped_by_result(later[name] for name in row.workloads if name in later)
+        parts: dict[tuple[str, ...], Cell | None] = {own.workloads: own.cell for own in alike}
+        if gone := tuple(name for name in row.workloads if name not in later):
+            parts[gone] = None
+        for names, cell in parts.items():
+            part = next(rows_grouped_by_result(today[name] for name in names))
+            yield part if len(parts) > 1 else row, cell
+
+
+def _later_recoveries(advice: Advice, plan: Plan, incident: Incident) -> Iterator[Recovery]:
+    """Yield them under today's names. A site that is joined to another has become a building."""
+    old, new = briefing_of(advice), briefing_of(plan.after)
+    cures = (cure for step in plan.steps for cure in step.best_fix.cures)
+    joined = {site for cure in cures if cure.one_cluster for site in cure.one_cluster.sites}
+    for name, now in later_workload_by_earlier_name(old.blueprint, new.blueprint).items():
+        kind = Incident.BUILDING if incident is Incident.SITE and now.site in joined else incident
+        if recovery := new.recoveries_by_workload(kind).get(now.name):
+            yield replace(recovery, workload=name)

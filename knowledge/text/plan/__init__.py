@@ -1,0 +1,1 @@
+"""Faults and their fixes in words."""

@@ -1,0 +1,222 @@
+"""A fix as its net difference, for the rows of the plan and for options. Nothing is escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from math import inf
+
+from facts.answer_text import format_duration_for_file
+from facts.files import disk_space
+from knowledge.briefing.change_preview import group_protection_losses
+from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.net_fix import NetFix, NewFigure
+from knowledge.estate.blueprint.model import Event, Workload
+from knowledge.estate.planning.machines import ROLE_WISH
+from knowledge.search.changes import Change, Point
+from knowledge.search.comparison.protection import lost_protection
+from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
+from knowledge.text.catalogue import first_existing_phrase, phrase, wording_catalogue
+from knowledge.text.estate.cures import instructions_for_changed_answers, narrowing_warnings
+from knowledge.text.estate.lost_protection import (
+    lost_method_or_worse_recovery_text,
+    protection_method_label,
+)
+from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
+from knowledge.text.estate.one_cluster import (
+    join_sites_instruction,
+    join_sites_prerequisites_sentence,
+)
+from knowledge.text.explanation import answer_text, duration_text, noted_name
+from knowledge.text.sentences import (
+    capitalise_first_letter,
+    join_phrases_for_table_cell,
+    join_sentences,
+)
+
+
+@dataclass(frozen=True)
+class FixWriter:
+    """Words the parts of one fix as sentences."""
+
+    net: NetFix
+    language: str
+
+    def label(self, *, with_risks: bool) -> str:
+        """Return the whole fix, beginning with the facts that it presumes."""
+        parts = [*self.concessions(), *self.actions(), *self.caveats(with_risks=with_risks)]
+        text = join_sentences(parts, self.language) or phrase("trades.changed", self.language)
+        alike = group_by_key(((at.question, value), at) for at, value in self.net.fix.presumes)
+        facts = [
+            first_existing_phrase(
+                (f"planned.fact.{question}.{value}", "plan.fact"),
+                self.language,
+                who=self._owners(points),
+                what=points[0].question_definition.label[self.language],
+                value=answer_text(points[0].question_definition, value, self.language),
+            )
+            for (question, value), points in alike.items()
+        ]
+        if not facts:
+            return text
+        return self._say("if", facts=self._say("if.and").join(facts), fix=text)
+
+    def concessions(self) -> Iterator[str]:
+        """Yield a sentence for each requirement that is lowered."""
+        yield from narrowing_warnings(self.net.fix.narrowed_sites, self.language)
+        alike = group_by_key(
+            ((own.point.question, own.was, own.now, self._method_for_target(own)), own.point)
+            for own in self.net.targets
+        )
+        for (question, was, now, method), points in alike.items():
+            yield self._say(
+                "relax.with" if method else "relax",
+                what=self._say(f"target.{question}", who=self._owners(points)),
+                change=self._durations(was, now),
+                method=method,
+            )
+        yield from self._instructions(filter(_is_requirement, self._other_answers()))
+
+    def actions(self) -> Iterator[str]:
+        """Yield a sentence for each thing to buy, build or set."""
+        net, language = self.net, self.language
+        joins = [cure.one_cluster for cure in net.fix.cures if cure.one_cluster]
+        for join in joins:
+            yield self._sentence(join_sites_instruction(join, language))
+            yield join_sites_prerequisites_sentence(join, language)
+        if net.new.sites.keys() - net.old.sites.keys():
+            yield self._say("new-site")
+        alike = group_by_key(((own.point.question, own.was, own.now), own) for own in self._sizes())
+        yield from map(self._size_sentence, alike.values())
+        yield from self._instructions(
+            own for own in self._other_answers() if not _is_requirement(own)
+        )
+        if not joins:
+            yield from dict.fromkeys(self._platform_sentences())
+            yield from self._method_sentences()
+
+    def caveats(self, *, with_risks: bool) -> Iterator[str]:
+        """Yield what to check first, what we discourage, and what gets worse."""
+        net, language = self.net, self.language
+        if sites := net.sites_to_measure:
+            yield self._say("measure-first", sites=join_names_with_and(sites, language))
+        methods = {(own.product, chosen_method(own, event)) for event, own in net.methods}
+        if ("other", "guest-cluster") in methods:
+            yield phrase("methods.cure.vendor", language)
+        if net.added_guest_clusters:
+            yield self._say("two-layers")
+            if (outage := net.outage_without_guest_clusters) and outage != inf:
+                yield self._say("two-layers.rto", time=duration_text(int(outage), language))
+        for losses in group_protection_losses(lost_protection(net.before, net.after)):
+            names = (loss.was.name for loss in losses)
+            whom = display_name_for_subjects(net.old, names, language, start=True)
+            yield lost_method_or_worse_recovery_text(net.old, losses[0], whom, language)
+        if with_risks and (risks := [noted_name(own, language) for own in net.new_warnings]):
+            what = join_phrases_for_table_cell(risks, language)
+            yield phrase("deciding.effect.brings", language, what=what)
+
+    def _say(self, key: str, /, **values: object) -> str:
+        return phrase(f"plan.{key}", self.language, **values)
+
+    def _sentence(self, action: str) -> str:
+        text = capitalise_first_letter(action) if self.language == "en" else action
+        return phrase("assessment.cure", self.language, actions=text)
+
+    def _systems(self, names: Iterable[str]) -> str:
+        return display_name_for_subjects(self.net.new, names, self.language)
+
+    def _owners(self, points: Sequence[Point]) -> str:
+        if points[0].entity == "link":
+            links = (join_names_with_and(own.names, self.language) for own in points)
+            return join_phrases_for_table_cell(links, self.language)
+        names = (own.label for own in points)
+        return display_name_for_subjects(self.net.new, names, self.language, points[0].entity)
+
+    def _sizes(self) -> list[NewFigure]:
+        worded = wording_catalogue()
+        return [own for own in self.net.figures if f"plan.size.{own.point.question}" in worded]
+
+    def _other_answers(self) -> list[Change]:
+        told = {own.point for own in (*self._sizes(), *self.net.targets)}
+        return [own for own in self.net.answers if own[0] not in told]
+
+    def _instructions(self, answers: Iterable[Change]) -> Iterator[str]:
+        changes, new = [*answers], self.net.new
+        if roles := [at for at, value in changes if at.question == ROLE_WISH and value != "none"]:
+            yield self._say("clustered-role", who=self._owners(roles))
+        stretched = {own.site for own in new.clusters.values() if own.stretched}
+        actions = instructions_for_changed_answers(
+            changes, "", self.language, stretched, self._systems, new.workloads
+        )
+        yield from map(self._sentence, actions)
+
+    def _durations(self, was: int, now: int) -> str:
+        (amount, *unit), (_, *later) = (format_duration_for_file(own).split() for own in (was, now))
+        first = amount if unit == later or not was else duration_text(was, self.language)
+        return f"{first} → {duration_text(now, self.language)}"
+
+    def _size_sentence(self, alike: Sequence[NewFigure]) -> str:
+        point, was, now = alike[0]
+        question, change = point.question_definition, f"{was:,} → {now:,}"
+        if question.kind == "duration":
+            change = self._durations(was, now)
+        elif question.id == "volume_gb":  # decimal TB beside binary GB would misstate the step
+            old, new = (disk_space.terabytes_if_round_figure(gb) for gb in (was, now))
+            sold = f" ({new} TB)" if new else ""
+            change = f"{old} → {new} TB" if old and new else f"{change} GB{sold}"
+        sites = {own.point.label for own in alike}
+        count = sum(own.hosts or 0 for own in self.net.new.clusters.values() if own.site in sites)
+        hosts = first_existing_phrase(
+            (f"plan.hosts.{count}", "plan.hosts"), self.language, count=count
+        )
+        who = self._owners([own.point for own in alike])
+        return self._say(f"size.{question.id}", who=who, hosts=hosts, change=change)
+
+    def _platform_sentences(self) -> Iterator[str]:
+        for cluster in self.net.platforms:
+            if cluster.clustered:
+                keys = (f"front_page.storage.{cluster.storage.kind}", "plan.shared-storage")
+                storage = first_existing_phrase(keys, self.language)
+                yield self._say("clustered", site=cluster.site, storage=storage)
+            else:
+                yield self._say("standalone", site=cluster.site)
+
+    def _method_name(self, event: Event, workload: Workload) -> str:
+        method = chosen_method(workload, event)
+        if method == HOST_CLUSTER:
+            return self._say("method.host-cluster")
+        label = protection_method_label(self.net.new, workload, event, self.language)
+        return self._say("method.in-guests", what=label) if event is Event.HOST else label
+
+    def _method_for_target(self, target: NewFigure) -> str:
+        """Return the method that meets a relaxed target for a disaster, named only once."""
+        targets = (own for own in self.net.targets if own.point.names == target.point.names)
+        last = [own for own in targets if own.point.question.startswith("disaster.")][-1:]
+        workload = self.net.new.workloads.get(target.point.label)
+        if self.net.fix.tried and target in last and workload:
+            return chosen_method(workload, Event.SITE) and self._method_name(Event.SITE, workload)
+        return ""
+
+    def _method_sentences(self) -> Iterator[str]:
+        net = self.net
+        told = {(Event.SITE, at.point.label) for at in net.targets if self._method_for_target(at)}
+        alike = group_by_key(
+            ((event, self._method_name(event, own), self._recovery_site(event, own)), own.name)
+            for event, own in net.methods
+            if (event, own.name) not in told
+        )
+        for (event, method, site), names in alike.items():
+            key = "protect.at" if site else f"protect.{event}"
+            yield self._say(key, who=self._systems(names), method=method, site=site)
+
+    def _recovery_site(self, event: Event, workload: Workload) -> str:
+        copy = workload.copy
+        if event is not Event.SITE or not (copy and copy.is_on_another_cluster):
+            return ""
+        site = self.net.new.clusters[copy.target].site
+        return site if site in self.net.old.sites else ""
+
+
+def _is_requirement(change: Change) -> bool:
+    point, value = change
+    return point.question_definition.change == "requirement" and value != "yes"

@@ -1,0 +1,112 @@
+# The plan of a design with faults, as plain text.
+title: {en: Recommended changes, ja: 推奨する対策}
+title.disaster: {en: Disaster recovery, ja: 災害対策の不足}
+title.protection: {en: Protection against failures, ja: 障害対策の不足}
+options: {en: Options for each change, ja: 対策ごとの選択肢}
+column.number: {en: "No.", ja: "No."}
+column.problem: {en: Problem, ja: 問題点}
+column.change: {en: Recommended change, ja: 推奨する対策}
+column.target: {en: Target (RTO / RPO), ja: 目標 (RTO / RPO)}
+column.now: {en: Now, ja: 現状}
+column.after: {en: After the changes, ja: 対策後}
+same: {en: the same, ja: 変更なし}
+recovery: {en: "{way}, {outage} / {loss}", ja: "{way}、{outage} / {loss}"}
+recovery.lost: {en: "{way}, all data is lost", ja: "{way}、全データを喪失"}
+note: {en: "Figures are the worst-case downtime / data loss. Their targets are the recovery time objective (RTO) and recovery point objective (RPO).", ja: "値は、最悪の場合の停止時間 / データ損失の見込み。RTO は目標復旧時間、RPO は目標復旧時点。"}
+new-target: {en: "(new target: {what})", ja: "(変更後の目標: {what})"}
+not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
+alternatives: {en: "Section {number} has the alternatives.", ja: "代替案は{number}節に示す。"}
+needs.one: {en: "With change {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
+needs.many: {en: "With changes {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
+
+# The result, by the number of changes and of concessions among them.
+with.one.0: {en: "With the change below", ja: "次の対策"}
+with.one.1: {en: "With the change below, which relaxes a target", ja: "目標の緩和を伴う次の対策"}
+with.many.0: {en: "With the {count} changes below", ja: "次の{count}件の対策"}
+with.many.1: {en: "With the {count} changes below, one of which relaxes a target", ja: "次の{count}件の対策 (うち 1 件は目標の緩和)"}
+with.many.2: {en: "With the {count} changes below, {relaxing} of which relax targets", ja: "次の{count}件の対策 (うち{relaxing}件は目標の緩和)"}
+then.met: {en: "{changes}, all requirements would be met.", ja: "{changes}により、すべての要件を満たす。"}
+then.accepted: {en: "{changes}, only what the customer has accepted would stay unmet or at risk.", ja: "{changes}により、受容済みの事項を除いて要件を満たす。"}
+then.not-met: {en: "{changes}, some requirements would still not be met.", ja: "{changes}を実施しても、満たせない要件が残る。"}
+then.at-risk: {en: "{changes}, some requirements would still be at risk.", ja: "{changes}を実施しても、満たせないおそれのある要件が残る。"}
+then.unknown: {en: "{changes}, no known fault would remain, but some requirements cannot be judged yet.", ja: "{changes}により判明している問題は解消するが、判定できない要件が残る。"}
+provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前提とする。"}
+partial: {en: "This plan is partial: in a design of this size, the other fixes are worked out once these points are decided.", ja: "設計の規模が大きいため、ここに示す対策は一部である。残りは、これらの決定後に検討する。"}
+no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
+
+# Problems.
+when.normal-operation: {en: In normal operation, ja: 通常時}
+when.host-loss: {en: When a host fails, ja: ホスト障害時}
+when.guest-failure: {en: When a guest OS fails, ja: ゲスト OS 障害時}
+when.service-failure: {en: When the service fails, ja: サービス障害時}
+when.maintenance: {en: During host maintenance, ja: ホスト保守時}
+when.site-loss: {en: When a site is lost, ja: サイト被災時}
+when.isolation: {en: While the site is cut off, ja: サイト孤立時}
+when.corruption: {en: After data corruption, ja: データ破損時}
+when.named-site: {en: "When {sites} is lost", ja: "{sites}の被災時"}
+when.named-location: {en: "When one location of {sites} is lost", ja: "{sites}の一方の設置場所の被災時"}
+when.site-and-hosts: {en: "When {sites} is lost and then {down} of the recovery hosts", ja: "{sites}の被災後、切り替え先のホスト{down}台の停止時"}
+short.memory: {en: "{when}, {whom} has {has} GB of memory and needs {needs}.", ja: "{when}に、{whom}のメモリが不足する (必要 {needs} GB、使用可能 {has} GB)。"}
+short.disk: {en: "{when}, {whom} has {has} GB of disk space and needs at least {needs}.", ja: "{when}に、{whom}のディスク容量が不足する (必要 {needs} GB 以上、使用可能 {has} GB)。"}
+short.processors: {en: "{when}, {whom} has room for {has} vCPUs and needs {needs}.", ja: "{when}に、{whom}のプロセッサが不足する (必要 {needs} vCPU、使用可能 {has} vCPU)。"}
+short.bandwidth: {en: "The {whom} has {has} Mbps and needs {needs}.", ja: "{whom}は{has} Mbps であるが、必要な帯域は{needs}である。"}
+short.retention: {en: "Backups of {whom} are kept for {has}; the requirement is {needs}.", ja: "{whom}のバックアップの保持期間が不足する (必要 {needs}、現状 {has})。"}
+short.ports: {en: "The networks at {whom} need {needs} ports on each host.", ja: "{whom}のネットワークには、各ホストに{needs}ポートが必要である。"}
+miss.rto: {en: "{when}, {whom} can be down for {time}; the RTO is {target}.", ja: "{when}に、{whom}は最長で{time}停止する (RTO は{target})。"}
+miss.rpo: {en: "{when}, {whom} can lose {time} of data; the RPO is {target}.", ja: "{when}に、{whom}のデータ損失は最大で{time}になる (RPO は{target})。"}
+miss.down: {en: "{when}, {whom} would stay down.", ja: "{when}に、{whom}は停止したままになる。"}
+miss.unbounded: {en: "{when}, {whom} may not recover as required.", ja: "{when}に、{whom}を要件どおりに復旧できないおそれがある。"}
+barrier.distance: {en: "An RPO of 0 needs synchronous replication, and so sites within about 5 ms.", ja: "RPO を 0 にするには同期レプリケーションが必要であり、サイト間の往復遅延は約 5 ms 以下に限られる。"}
+barrier.failover-time: {en: "Even an automatic failover takes longer than this RTO.", ja: "自動フェールオーバーでも、この RTO には収まらない。"}
+barrier.sql-in-azure: {en: "The usual way to fail over faster than Azure Site Recovery is an availability replica on an Azure VM, which we do not assess.", ja: "Azure Site Recovery より短時間で切り替えるには、Azure VM に可用性レプリカを置く構成が一般的であるが、本書の評価の対象外である。"}
+barrier.no-method: {en: "We found no supported method that meets the requirement with the systems and sites as specified.", ja: "指定されたシステムと拠点の条件では、要件を満たすサポート対象の方式が見つからない。"}
+
+# Fixes. {change} is "128 → 192", and {who} the site, link or system.
+enter: {en: "Enter it.", ja: "確認して入力する。"}
+no-fix: {en: "We found no fix.", ja: "対策は見つかっていない。"}
+if: {en: "If {facts}: {fix}", ja: "{facts}場合: {fix}"}
+if.and: {en: " and ", ja: "場合で、かつ"}
+fact: {en: "“{what}” of {who} is “{value}”", ja: "{who}の「{what}」が「{value}」である"}
+relax: {en: "Relax {what}: {change}.", ja: "{what}の緩和: {change}。"}
+relax.with: {en: "Relax {what}: {change}, with {method}.", ja: "{what}の緩和: {change}。方式は{method}とする。"}
+target.tolerated.outage: {en: "the RTO of {who}", ja: "{who}の RTO"}
+target.tolerated.loss: {en: "the RPO of {who}", ja: "{who}の RPO"}
+target.disaster.outage: {en: "the RTO of {who} for a disaster", ja: "{who}の被災時の RTO"}
+target.disaster.loss: {en: "the RPO of {who} for a disaster", ja: "{who}の被災時の RPO"}
+target.restore.outage: {en: "the RTO of {who} for a restore", ja: "{who}のデータ破損時の RTO"}
+target.restore.loss: {en: "the RPO of {who} for a restore", ja: "{who}のデータ破損時の RPO"}
+hosts: {en: "each of {count} hosts", ja: "ホスト{count}台"}
+hosts.0: {en: each host, ja: 各ホスト}
+hosts.1: {en: the host, ja: ホスト}
+size.host_installed_memory: {en: "Memory of {hosts} at {who}: {change} GB.", ja: "{who}の{hosts}のメモリ増設: {change} GB。"}
+size.host_memory: {en: "Memory for VMs in {hosts} at {who}: {change} GB.", ja: "{who}の{hosts}の仮想マシン用メモリの増設: {change} GB。"}
+size.host_cores: {en: "Cores of {hosts} at {who}: {change}.", ja: "{who}の{hosts}のコア数: {change}。"}
+size.adapters: {en: "Network ports of {hosts} at {who}: {change}.", ja: "{who}の{hosts}の NIC の増設: {change}ポート。"}
+size.host_count: {en: "Hosts at {who}: {change}.", ja: "{who}のホストの台数: {change}台。"}
+size.volume_gb: {en: "Disk space at {who}: {change}.", ja: "{who}のディスク容量の増設: {change}。"}
+size.s2d.drives: {en: "Capacity drives in {hosts} at {who}: {change}.", ja: "{who}の各ホストの容量ドライブ ({hosts}): {change}台。"}
+size.s2d.drive_gb: {en: "Size of the capacity drives at {who}: {change} GB.", ja: "{who}の容量ドライブのサイズ: {change} GB。"}
+size.replica_mbps: {en: "WAN link between {who}: {change} Mbps.", ja: "{who}の間の回線の増速: {change} Mbps。"}
+size.offsite.azure_mbps: {en: "WAN link from {who} to Azure: {change} Mbps.", ja: "{who}から Azure への回線の増速: {change} Mbps。"}
+size.offsite.backup_hours: {en: "Maximum age of the off-site backup of {who}: {change} h.", ja: "{who}の遠隔地バックアップの間隔: {change}時間。"}
+size.backup.hours: {en: "Backup interval of {who}: {change} h.", ja: "{who}のバックアップの間隔: {change}時間。"}
+size.backup.log_minutes: {en: "Log backup interval of {who}: {change} min.", ja: "{who}のログ バックアップの間隔: {change}分。"}
+size.backup.host_hours: {en: "Time to get a replacement host at {who}: {change} h.", ja: "{who}の代替ホストの準備時間: {change}時間。"}
+size.backup.kept_days: {en: "Backup retention at {who}: {change} days.", ja: "{who}のバックアップの保持期間: {change}日。"}
+size.backup.restore_mb_s: {en: "Restore throughput at {who}: {change} MB/s.", ja: "{who}での復元速度: {change} MB/s。"}
+size.instances: {en: "VMs of {who}: {change}.", ja: "{who}の仮想マシン: {change}台。"}
+size.second_copy.interval: {en: "Replication interval of {who}: {change}.", ja: "{who}の複製間隔: {change}。"}
+new-site: {en: "Add a recovery site.", ja: "復旧先のサイトを追加する。"}
+clustered: {en: "The hosts at {site} form a cluster on {storage}.", ja: "{site}のホストは、{storage}を使用するクラスターとする。"}
+shared-storage: {en: shared storage, ja: 共有ストレージ}
+standalone: {en: "The hosts at {site} run standalone, without shared storage.", ja: "{site}のホストはスタンドアロンとし、共有ストレージは使用しない。"}
+clustered-role: {en: "Make {who} a clustered role, with the disks on the cluster's storage.", ja: "{who}のディスクをクラスターのストレージに置き、クラスターの役割として登録する。"}
+method.host-cluster: {en: the host cluster alone, ja: ホスト クラスターのみ}
+method.in-guests: {en: "“{what}”", ja: "{what}"}
+protect.host-loss: {en: "Protect {who} with {method}.", ja: "{who}を{method}で保護する。"}
+protect.site-loss: {en: "Protect {who} against a disaster with {method}.", ja: "{who}の災害対策に{method}を使用する。"}
+protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害対策に{method}を使用し、復旧先は{site}とする。"}
+measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}
+two-layers: {en: "We discourage a guest cluster on a host cluster.", ja: "ホスト クラスター上のゲスト クラスターは、本来は推奨しない。"}
+two-layers.rto: {en: "Without it, an RTO of {time} can be met when a host fails.", ja: "使用しない場合、ホスト障害時に達成できる RTO は{time}である。"}
+settled: {en: "This problem is then settled.", ja: "この問題は解消する。"}
