@@ -94,13 +94,30 @@ class Outcome(NamedTuple):
     loss: str
 
 
+def _outcome_now(target: str, now: str, _after: str) -> Outcome:
+    """Read a row of a design with a plan. Its one mark is put after the way."""
+    text, dash, mark = now.partition(" – ")
+    way, figures = text.rsplit(", ", 1) if " / " in text else (text, "– / –")
+    limits = target.split(" / ") if " / " in target else "––"
+    outage, loss = (
+        figure if limit == "–" else f"{figure} ({limit})"
+        for figure, limit in zip(figures.split(" / "), limits, strict=True)
+    )
+    return Outcome(way + dash + mark, outage, loss)
+
+
+def recommended_changes(text: str) -> list[dict[str, str]]:
+    return rows(text, "Problem", "Recommended change")
+
+
 def happens(text: str, event: str) -> dict[str, Outcome]:
     """Return what an event such as "a host fails" does to the systems of each row, in any table."""
     found = {}
     for head, *body in tables(text):
         if head[:2] == ["Failure", "Systems"]:
             label = _FAILURES.get(event, f"Loss of {event.removesuffix(' is lost')}")
-            found |= {row[1]: Outcome(*row[2:]) for row in body if re.fullmatch(label, row[0])}
+            read = _outcome_now if "Now" in head else Outcome
+            found |= {row[1]: read(*row[2:]) for row in body if re.fullmatch(label, row[0])}
         elif head[:3] == ["Event", "System", "Recovery"]:
             for row in body:
                 if f"if {event}" in row[0].lower().split("; "):

@@ -9,11 +9,12 @@ from typing import NamedTuple
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.plan.net_fix import AZURE, NetFix
+from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import figure
 from knowledge.reasoning.explain.grounds import Ground, first_refusal_cause_by_subject
-from knowledge.search.closest_figures import is_beyond_every_method
 from knowledge.search.methods.designs import chosen_method
 
 
@@ -83,7 +84,11 @@ def barriers_of(advice: Advice, fault: Refused | Missed) -> list[Barrier]:
 def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:
     if row.required is None or not (workload := net.new.workloads.get(row.workload)):
         return
-    if is_beyond_every_method(row):
+    is_failover = row.measure is Measure.RTO and row.event not in (
+        Event.MAINTENANCE,
+        Event.CORRUPTION,
+    )
+    if is_failover and row.required < figure(TAKEOVER, "shortest_s"):
         yield Barrier.FAILOVER_TIME
     if row.event is not Event.SITE:
         return

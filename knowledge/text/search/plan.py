@@ -66,7 +66,7 @@ def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
         missing = SourcedText(phrase("assessment.missing", language, what=what))
         return PlanRow(numbered, (missing,), "", phrase("plan.enter", language), language)
     assert isinstance(fault, Refused | Missed)
-    causes = tuple(dict.fromkeys(problem_sentences(advice, fault, language)))
+    causes = tuple({own.text: own for own in problem_sentences(advice, fault, language)}.values())
     if not fault.has_recommended_fix:
         work = join_sentences(_instead_of_fix(advice, fault, language), language)
         return PlanRow(numbered, causes, "", work, language)
