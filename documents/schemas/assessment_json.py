@@ -121,7 +121,7 @@ def _conditions_data(advice: Advice, language: str) -> list[Data]:
 
 def _plan_data(advice: Advice, language: str) -> Data | None:
     plan = plan_of(advice)
-    if not (plan and plan.decisions):
+    if plan is None:
         return None
     return {
         "summary": plan_outcome_sentence(advice, language),

@@ -30,6 +30,7 @@ then.accepted: {en: "{changes}, only what the customer has accepted would stay u
 then.not-met: {en: "{changes}, some requirements would still not be met.", ja: "{changes}を実施しても、満たせない要件が残る。"}
 then.at-risk: {en: "{changes}, some requirements would still be at risk.", ja: "{changes}を実施しても、満たせないおそれのある要件が残る。"}
 then.unknown: {en: "{changes}, no known fault would remain, but some requirements cannot be judged yet.", ja: "{changes}により判明している問題は解消するが、判定できない要件が残る。"}
+to-enter: {en: "That takes further answers: {what}.", ja: "判定には、{what}の回答が必要になる。"}
 provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前提とする。"}
 partial: {en: "This plan is partial: in a design of this size, the other fixes are worked out once these points are decided.", ja: "設計の規模が大きいため、ここに示す対策は一部である。残りは、これらの決定後に検討する。"}
 no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
@@ -58,7 +59,7 @@ miss.down: {en: "{when}, {whom} would stay down.", ja: "{when}に、{whom}は停
 miss.unbounded: {en: "{when}, {whom} may not recover as required.", ja: "{when}に、{whom}を要件どおりに復旧できないおそれがある。"}
 barrier.distance: {en: "An RPO of 0 needs synchronous replication, and so sites within about 5 ms.", ja: "RPO を 0 にするには同期レプリケーションが必要であり、サイト間の往復遅延は約 5 ms 以下に限られる。"}
 barrier.failover-time: {en: "Even an automatic failover takes longer than this RTO.", ja: "自動フェールオーバーでも、この RTO には収まらない。"}
-barrier.sql-in-azure: {en: "The usual way to fail over faster than Azure Site Recovery is an availability replica on an Azure VM, which we do not assess.", ja: "Azure Site Recovery より短時間で切り替えるには、Azure VM に可用性レプリカを置く構成が一般的であるが、本書の評価の対象外である。"}
+barrier.sql-in-azure: {en: "For a faster failover with recovery in Azure, the usual design, which we do not assess, is an availability group with a replica on an Azure VM.", ja: "Azure を復旧先としながら短時間で切り替えるには、Azure VM に可用性レプリカを置く構成が一般的であるが、本書の評価の対象外である。"}
 barrier.no-method: {en: "We found no supported method that meets the requirement with the systems and sites as specified.", ja: "指定されたシステムと拠点の条件では、要件を満たすサポート対象の方式が見つからない。"}
 
 # Fixes. {change} is "128 → 192", and {who} the site, link or system.
@@ -106,6 +107,7 @@ method.in-guests: {en: "“{what}”", ja: "{what}"}
 protect.host-loss: {en: "Protect {who} with {method}.", ja: "{who}を{method}で保護する。"}
 protect.site-loss: {en: "Protect {who} against a disaster with {method}.", ja: "{who}の災害対策に{method}を使用する。"}
 protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害対策に{method}を使用し、復旧先は{site}とする。"}
+loses: {en: "{who} would lose the protection by {methods}.", ja: "{who}は{methods}による保護がなくなる。"}
 measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}
 two-layers: {en: "We discourage a guest cluster on a host cluster.", ja: "ホスト クラスター上のゲスト クラスターは、本来は推奨しない。"}
 two-layers.rto: {en: "Without it, an RTO of {time} can be met when a host fails.", ja: "使用しない場合、ホスト障害時に達成できる RTO は{time}である。"}

@@ -21,6 +21,8 @@ from knowledge.briefing.answers.opening import (
     opposed_guest_cluster_decisions,
 )
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.reasoning.explain.unfollowed import Unfollowed
@@ -92,6 +94,8 @@ def _opening_paragraph(context: Context) -> str:
         for own in layered
         for name in own.decision.workloads
     ]
+    if fixes := plan_of(advice):
+        in_decisions += objections_removed_by_plan(advice, fixes)
     _, wishes = status_and_wish_sentences(briefing_of(advice), language, without=in_decisions)
     names = [name for own in opposed for name in own.decision.workloads]
     texts = [
@@ -218,7 +222,8 @@ def _append_site_names(
         unnamed = (phrase("screens.new-site", language, number=1) for language in LANGUAGES)
         if sites[0] in unnamed or all(context.blueprint.sites[sites[0]].buildings):
             return what
-    key = "at-standby" if is_standby else "at"
+    says_its_role = sites[0] in (phrase("methods.new-site", language) for language in LANGUAGES)
+    key = "at-standby" if is_standby and not says_its_role else "at"
     if len(sites) > 1:
         key = "at-each"
     if _is_existing(context, sites[0]):

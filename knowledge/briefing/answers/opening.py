@@ -15,7 +15,7 @@ _TWO_LAYERS = ("combined-clustering", "two-layers")
 def decisions_of_plan(advice: Advice) -> list[NumberedDecision]:
     """Return the open faults and then the missing answers; nothing if no fault is open."""
     plan = plan_of(advice)
-    if not (plan and plan.decisions):
+    if plan is None:
         return []
     ids = {own.id for own in plan.decisions}
     return [

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Protocol
 
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.systems import System
+from knowledge.estate.assessment.corruption.coverage import (
+    is_backed_up_offsite,
+    offsite_backup_holding,
+)
 from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.blueprint.model import Blueprint
 
 
 class _Briefing(Protocol):
@@ -29,3 +34,13 @@ def workloads_lost_with_site(briefing: _Briefing) -> dict[str, tuple[str, ...]]:
         if recoveries[system.workload].cell.loses_all_data
     )
     return {site: tuple(names) for site, names in lost.items()}
+
+
+def workloads_partly_in_offsite_backup(blueprint: Blueprint, names: Iterable[str]) -> list[str]:
+    """Return those of some workloads of which the off-site backup lacks data."""
+    return [
+        name
+        for name in names
+        if (own := blueprint.workloads.get(name)) and is_backed_up_offsite(blueprint, own)
+        if not offsite_backup_holding(blueprint, own)
+    ]

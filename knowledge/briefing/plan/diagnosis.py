@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Missed, Refused
+from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.net_fix import AZURE, NetFix
 from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -60,16 +61,15 @@ def evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
     return Evidence(blueprint_of(advice), [])
 
 
-def ground_of(advice: Advice, refusal: Refused) -> Ground | None:
-    """Return the first cause of a refusal."""
+def grounds_of(advice: Advice, refusal: Refused) -> dict[Ground, list[str]]:
+    """Return the subjects of a refusal by their first cause."""
     kind = "site" if refusal.sites else "workload"
-    grounds = (
-        ground
-        for state in (refusal.raised_in or advice, advice)
+    grounds = {
+        name: ground
+        for state in (advice, refusal.raised_in or advice)
         for (name, _), ground in first_refusal_cause_by_subject(state, kind).items()
-        if name in refusal.names
-    )
-    return next(grounds, None)
+    }
+    return group_by_key((grounds[name], name) for name in refusal.names if name in grounds)
 
 
 def barriers_of(advice: Advice, fault: Refused | Missed) -> list[Barrier]:
@@ -90,14 +90,12 @@ def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:
     )
     if is_failover and row.required < figure(TAKEOVER, "shortest_s"):
         yield Barrier.FAILOVER_TIME
-    if row.event is not Event.SITE:
-        return
     is_near = any(
         workload.site in link.between and link.answers.get("round_trip") in ("up-to-1", "up-to-5")
         for link in net.before.design.links
     )
-    if (row.measure, row.required) == (Measure.RPO, 0) and not is_near:
+    if (row.event, row.measure, row.required) == (Event.SITE, Measure.RPO, 0) and not is_near:
         yield Barrier.DISTANCE
     is_in_azure = chosen_method(workload, Event.SITE) == AZURE
-    if row.measure is Measure.RTO and workload.product == "sql-server" and is_in_azure:
+    if is_failover and workload.product == "sql-server" and is_in_azure:
         yield Barrier.SQL_IN_AZURE

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import cached_property
 from typing import NamedTuple
 
@@ -36,7 +37,7 @@ class NetFix:
     """The net difference of a fix. One without a trial has only its changed answers."""
 
     def __init__(self, advice: Advice, fix: Choice) -> None:
-        self.fix = fix
+        self.fix, self._changed = fix, fix.changed_answers
         self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
         self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
 
@@ -46,7 +47,7 @@ class NetFix:
         presumed = dict(self.fix.presumes)
         return [
             (point, value)
-            for point, value in self.fix.changed_answers.items()
+            for point, value in self._changed.items()
             if value is not None and point not in presumed and not self._selects_method(point)
         ]
 
@@ -56,6 +57,10 @@ class NetFix:
                 (own.site, chosen_method(own, event)) == (point.label, AZURE)
                 for event, own in self.methods
             )
+        if point.question in ("second_copy.site", "wishes.second_copy") and (
+            self._changed.get(replace(point, question="survive.site")) == "no"
+        ):
+            return True
         events = {event for event, own in self.methods if own.name == point.label}
         if point.question == "deployment":
             return Event.HOST in events
@@ -95,7 +100,7 @@ class NetFix:
         return [*self._methods()] if self.fix.tried else []
 
     def _methods(self) -> Iterator[tuple[Event, Workload]]:
-        asked = {(_EVENT_OF_WISH.get(at.question), at.label) for at in self.fix.changed_answers}
+        asked = {(_EVENT_OF_WISH.get(at.question), at.label) for at in self._changed}
         asked.update(
             (own.cure.method.row.event, own.cure.method.table.name)
             for own in self.fix.remedies
@@ -114,6 +119,12 @@ class NetFix:
                 )
                 if method and ((event, name) in asked or (is_other and not is_implied)):
                     yield event, now
+
+    @property
+    def narrowed_sites(self) -> list[str]:
+        """The sites that then survive only the loss of one building."""
+        of_cures = (site for cure in self.fix.cures for site in cure.narrowed_sites)
+        return sorted({*self.fix.narrowed_sites, *of_cures})
 
     @property
     def sites_to_measure(self) -> list[str]:

@@ -13,6 +13,8 @@ from knowledge.briefing.outcomes.table import Section, Table, TableRow, rows_gro
 from knowledge.briefing.plan.model import Plan
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.blueprint.model import AnswerKey
+from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.search.comparison.protection import later_workload_by_earlier_name
 
 
@@ -24,6 +26,27 @@ def conditions_besides_plan(advice: Advice, plan: Plan) -> list[Condition]:
         if changes or not condition.changes:
             found.append(replace(condition, changes=changes))
     return found
+
+
+def answers_needed_by_plan(advice: Advice, plan: Plan) -> list[AnswerKey]:
+    """Return the missing answers that keep a result unknown only after the plan."""
+    was, now = (
+        dict.fromkeys(
+            key
+            for row in briefing_of(own).assessment.rows
+            if not row.status.is_known
+            for key in row.missing
+        )
+        for own in (advice, plan.after)
+    )
+    return [key for key in now if key not in was]
+
+
+def objections_removed_by_plan(advice: Advice, plan: Plan) -> list[Unfollowed]:
+    """Return the discouraged wishes that the plan settles, so that its rows tell them."""
+    was, now = (briefing_of(own).blueprint.discouraged_wishes for own in (advice, plan.after))
+    wishes = (Unfollowed(*wish) for wish in was if wish not in now)
+    return [wish for wish in wishes if wish.topic != "guest_layer"]  # two layers are always told
 
 
 def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:

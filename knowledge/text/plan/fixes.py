@@ -19,7 +19,7 @@ from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import first_existing_phrase, phrase, wording_catalogue
 from knowledge.text.estate.cures import instructions_for_changed_answers, narrowing_warnings
 from knowledge.text.estate.lost_protection import (
-    lost_method_or_worse_recovery_text,
+    lost_protection_and_effect_text,
     protection_method_label,
 )
 from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
@@ -63,7 +63,7 @@ class FixWriter:
 
     def concessions(self) -> Iterator[str]:
         """Yield a sentence for each requirement that is lowered."""
-        yield from narrowing_warnings(self.net.fix.narrowed_sites, self.language)
+        yield from narrowing_warnings(self.net.narrowed_sites, self.language)
         alike = group_by_key(
             ((own.point.question, own.was, own.now, self._method_for_target(own)), own.point)
             for own in self.net.targets
@@ -107,13 +107,25 @@ class FixWriter:
             yield self._say("two-layers")
             if (outage := net.outage_without_guest_clusters) and outage != inf:
                 yield self._say("two-layers.rto", time=duration_text(int(outage), language))
-        for losses in group_protection_losses(lost_protection(net.before, net.after)):
-            names = (loss.was.name for loss in losses)
-            whom = display_name_for_subjects(net.old, names, language, start=True)
-            yield lost_method_or_worse_recovery_text(net.old, losses[0], whom, language)
+        yield from self._loss_sentences()
         if with_risks and (risks := [noted_name(own, language) for own in net.new_warnings]):
             what = join_phrases_for_table_cell(risks, language)
             yield phrase("deciding.effect.brings", language, what=what)
+
+    def _loss_sentences(self) -> Iterator[str]:
+        net, language = self.net, self.language
+        lost: dict[str, list[str]] = {}
+        for losses in group_protection_losses(lost_protection(net.before, net.after)):
+            first, names = losses[0], (loss.was.name for loss in losses)
+            whom = display_name_for_subjects(net.old, names, language, start=True)
+            if first.changes_method:
+                label = protection_method_label(net.old, first.was, first.event, language)
+                lost.setdefault(whom, []).append(phrase("planned.word", language, value=label))
+            else:
+                yield lost_protection_and_effect_text(net.old, first, whom, language)
+        for whom, labels in lost.items():
+            methods = join_names_with_and(dict.fromkeys(labels), language)
+            yield self._say("loses", who=whom, methods=methods)
 
     def _say(self, key: str, /, **values: object) -> str:
         return phrase(f"plan.{key}", self.language, **values)

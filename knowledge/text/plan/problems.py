@@ -16,7 +16,7 @@ from knowledge.briefing.plan.diagnosis import (
     Evidence,
     barriers_of,
     evidence_for,
-    ground_of,
+    grounds_of,
 )
 from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
@@ -52,7 +52,8 @@ def fault_title(advice: Advice, fault: Refused | Missed, language: str) -> str:
         if isinstance(fault, Refused) and fault.is_for_missed_target:
             is_disaster = all(topic == "second_copy" for topic, _ in fault.obstacles)
             key = "plan.title.disaster" if is_disaster else "plan.title.protection"
-        whom = _subjects(advice, fault, language)
+        kind, names = ("site", fault.sites) if fault.sites else ("workload", fault.workloads)
+        whom = display_name_for_subjects(blueprint, names, language, kind)
         return phrase("deciding.subject", language, what=phrase(key, language), whom=whom)
     first, whom = rows[0], subject_names_of_rows(rows, blueprint, language)
     if fault.fault:
@@ -85,18 +86,11 @@ def problem_sentences(
         yield from map(SourcedText, barred)
 
 
-def _subjects(
-    advice: Advice, fault: Refused | Missed, language: str, *, start: bool = False
-) -> str:
-    kind, names = ("site", fault.sites) if fault.sites else ("workload", fault.workloads)
-    return display_name_for_subjects(blueprint_of(advice), names, language, kind, start=start)
-
-
 def _refusal_sentences(advice: Advice, refusal: Refused, language: str) -> Iterator[SourcedText]:
-    if ground := ground_of(advice, refusal):
-        whom = _subjects(
-            advice, refusal, language, start=bool(ground.option and not ground.finding)
-        )
+    kind = "site" if refusal.sites else "workload"
+    for ground, names in grounds_of(advice, refusal).items():
+        start = bool(ground.option and not ground.finding)
+        whom = display_name_for_subjects(blueprint_of(advice), names, language, kind, start=start)
         yield SourcedText(refusal_sentence(ground, whom, language))
         yield from refusal_reason_sentences(ground, language)
 

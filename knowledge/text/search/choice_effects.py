@@ -53,7 +53,12 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
 def main_additions_text(effect: ChoiceEffect, language: str) -> str:
     """List the main items that a fix adds. Its own words already name the upgrades."""
     items = main_items_summed_by_kind(effect.added)
-    main = (item for item in items if item.kind not in (*MINOR_KINDS, Kind.UPGRADE))
+    main = (
+        item
+        for item in items
+        if item.kind not in (*MINOR_KINDS, Kind.UPGRADE, Kind.AZURE_INSTANCE)
+        if not has_placeholder_quantity(item)
+    )
     return comma_list((_signed_item_text(item, _PLUS, language) for item in main), language)
 
 

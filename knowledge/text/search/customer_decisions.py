@@ -17,6 +17,7 @@ from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisi
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.load import unordered_backup_bandwidths
+from knowledge.briefing.outcomes.lost_data import workloads_partly_in_offsite_backup
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
@@ -232,7 +233,7 @@ def _choice_text(
     label = choice_instruction(
         advice, decision, replace(choice, withdraws=""), language, is_assessed=effect is not None
     )
-    note = _note_text(words, decision, choice)
+    note = _note_text(words, decision, choice, effect.after if effect else advice)
     texts = [*consequence_entries(assessed, effect, language, note=note)] if effect else [note]
     if isinstance(decision, kinds.Conditional) and choice.id == CONFIRM:
         texts, effect = [] if choice.is_current else [_how_to_confirm(words, decision)], None
@@ -257,10 +258,22 @@ def _choice_text(
     )
 
 
-def _note_text(words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice) -> str:
-    key = f"trades.{decision.topic}.{choice.id}.note"
-    keys = [key] if decision.workloads else [f"{key}.unnamed", key]
-    return first_existing_phrase(keys, words.language, whom=words.name_subjects(decision.workloads))
+def _note_text(
+    words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice, after: Advice
+) -> str:
+    key, names = f"trades.{decision.topic}.{choice.id}.note", decision.workloads
+    is_copy = (decision.topic, choice.id) == ("site-loss", "copy-backup")
+    gaps = workloads_partly_in_offsite_backup(blueprint_of(after), names) if is_copy else []
+    whole = [name for name in names if name not in gaps]
+    keys = [key] if names else [f"{key}.unnamed", key]
+    texts = (
+        [phrase(f"{key}.partly", words.language, whom=words.name_subjects(gaps))] if gaps else []
+    )
+    if whole or not gaps:
+        texts.insert(
+            0, first_existing_phrase(keys, words.language, whom=words.name_subjects(whole))
+        )
+    return join_sentences(texts, words.language)
 
 
 def _drawback_text(decision: kinds.Decision, choice: kinds.Choice, language: str) -> str:

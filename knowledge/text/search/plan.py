@@ -14,7 +14,11 @@ from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Unanswere
 from knowledge.briefing.outcomes.misses import is_memory_check_skipped
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.briefing.plan.planning import plan_of
-from knowledge.briefing.plan.result import conditions_besides_plan, leaves_only_accepted_misses
+from knowledge.briefing.plan.result import (
+    answers_needed_by_plan,
+    conditions_besides_plan,
+    leaves_only_accepted_misses,
+)
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase
@@ -99,7 +103,7 @@ def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> I
 def plan_outcome_sentence(advice: Advice, language: str) -> str:
     """Return the assessed result after the plan; empty if no fault is open."""
     plan = plan_of(advice)
-    if not (plan and plan.decisions):
+    if plan is None:
         return ""
     partial = phrase("plan.partial", language) if plan.is_partial else ""
     if not (count := len(plan.steps)):
@@ -118,6 +122,9 @@ def plan_outcome_sentence(advice: Advice, language: str) -> str:
             texts.append(phrase("plan.provided", language, what=what))
         if is_memory_check_skipped(after.assessment):
             texts.append(phrase("assessment.verdict.unsized", language))
+    elif not status.is_known and (keys := answers_needed_by_plan(advice, plan)):
+        what = question_labels_with_subjects(keys, "", language, None, after.blueprint)
+        texts.append(phrase("plan.to-enter", language, what=what))
     return join_sentences([*texts, partial], language)
 
 

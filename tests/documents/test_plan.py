@@ -1,0 +1,131 @@
+"""Page one and the JSON of a design with faults tell one plan."""
+
+import json
+from functools import cache
+from pathlib import Path
+
+import jsonschema
+import pytest
+
+from hyperv_ha_advisor import assess, choose, load, report
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.reasoning import advisor
+from knowledge.text.search.plan import plan_outcome_sentence, plan_rows
+from tests.support import rationale
+
+HERE = Path(__file__).parent
+
+
+@cache
+def design(name):
+    return load(HERE / "plan_designs" / f"{name}.yaml")
+
+
+@cache
+def assessed(name):
+    return assess(design(name))
+
+
+@cache
+def page_one(name):
+    return rationale.chapter(report(assessed(name), "en"), "Summary")
+
+
+def opening(name):
+    return page_one(name).strip().partition("\n")[0]
+
+
+@pytest.mark.parametrize(
+    ("name", "statement"),
+    [
+        ("no-shared-storage", "Orders cannot run as a guest cluster"),
+        ("exchange-replica", "Mail cannot use “Hyper-V Replica”"),
+        ("two-layers", "we advise against it (decision 1)"),
+    ],
+)
+def test_the_opening_says_what_cannot_or_should_not_be_built(name, statement):
+    assert statement in opening(name)
+
+
+def test_a_design_that_is_met_has_no_plan():
+    assert "advise against" not in opening("two-layers-needed")
+    assert not rationale.recommended_changes(page_one("two-layers-needed"))
+    assert assessed("two-layers-needed").to_dict()["plan"] is None
+
+
+def test_a_system_that_stays_down_is_not_promised_a_restore():
+    text = page_one("two-layers")
+    assert rationale.happens(text, "its site is lost")["Accounts"].way == "stays down"
+    assert "the data of Files can be restored" in text
+
+
+def test_each_cause_has_one_row_with_its_final_figure():
+    rows = rationale.recommended_changes(page_one("depot"))
+    assert rows[0]["Problem"] == "When a host fails, Depot has 224 GB of memory and needs 272."
+    figures = [row["Recommended change"].rpartition(": ")[2] for row in rows]
+    assert figures == ["128 → 192 GB.", "96 → 192 GB.", "10 → 100 Mbps.", "4 → 6."]
+    assert "With the 4 changes below" in opening("depot")
+    assert "redundant host adapters" in opening("depot")
+
+
+def test_page_one_compares_results_and_leaves_the_details_to_chapter_two():
+    text = page_one("depot")
+    first = rationale.rows(text, "Now", "After the changes")[0]
+    assert first["Now"].startswith("no room for all VMs")
+    assert first["After the changes"] == "automatic restart, 6 min / 0"
+    assert "To buy" not in text
+    assert not rationale.misses(text)
+    details = rationale.chapter(report(assessed("depot"), "en"), "and their fixes")
+    assert rationale.misses(details)
+    assert len(rationale.decisions(details)) == 4
+
+
+def test_a_missing_answer_has_a_row_and_nothing_is_promised():
+    rows = rationale.recommended_changes(page_one("exchange-replica"))
+    assert rows[-1]["Recommended change"] == "Enter it."
+    assert "cannot be judged" in opening("exchange-replica")
+
+
+def test_a_concession_names_its_reason_and_its_method():
+    (row,) = rationale.recommended_changes(page_one("no-data-loss"))
+    assert "within about 5 ms [1]" in row["Problem"]
+    assert "0 → 1 min, with Hyper-V Replica every 30 s" in row["Recommended change"]
+    assert "relaxes a target" in opening("no-data-loss")
+
+
+def test_a_presumed_fact_is_an_if_and_then_a_condition_but_no_purchase():
+    decision = assessed("no-data-loss").to_dict()["customer_decisions"][0]
+    (fix,) = (own for own in decision["choices"] if own["label"].startswith("If the round trip"))
+    after = assess(choose(design("no-data-loss"), decision["id"], fix["id"])).to_dict()
+    assert "confirmed that the round trip" in after["summary"]
+    assert all(item["kind"] != "upgrade" for item in after["order"])
+
+
+def test_the_usual_design_is_named_where_it_is_not_modelled():
+    (row,) = rationale.recommended_changes(page_one("sql-and-azure"))
+    assert "replica on an Azure VM [1]" in row["Problem"]
+
+
+def test_an_accepted_miss_is_not_called_met():
+    ports = assessed("depot").to_dict()["plan"]["changes"][-1]["decision"]
+    after = assess(choose(design("depot"), ports, "accept"))
+    assert "accepted would stay unmet" in plan_outcome_sentence(after.advice, "en")
+
+
+def test_the_json_tells_what_its_choices_deliver():
+    data = assessed("no-shared-storage").to_dict()
+    schema = HERE.parents[1] / "docs" / "schemas" / "assessment.schema.json"
+    jsonschema.validate(data, json.loads(schema.read_text("utf-8")))
+    (change,) = data["plan"]["changes"]
+    chosen = choose(design("no-shared-storage"), change["decision"], change["choice"])
+    after = assess(chosen).to_dict()
+    for key in ("status", "conditions", "order"):
+        assert data["plan"][key] == after[key]
+
+
+def test_wording_the_plan_judges_no_design(monkeypatch):
+    advice = assess(design("no-shared-storage")).advice
+    numbered_decisions(advice)
+    monkeypatch.setattr(advisor, "infer", None)
+    assert plan_rows(advice, "ja")
+    assert plan_outcome_sentence(advice, "ja")
