@@ -105,6 +105,8 @@ def _planned_changes_to_buy(blueprint: Blueprint, site: str) -> Iterator[Planned
     for key, change in blueprint.planned.items():
         if change.sites[0] != site or change.lowers_a_figure or key.question in _ARRANGED:
             continue
+        if change.question.is_fixed and change.today is None:  # it is confirmed, not bought
+            continue
         is_bought = key.entity != "workload" and change.question.change == "purchase"
         is_listed = key.question in (*_ORDERED_AS, *_IN_EACH_HOST, *_CAPACITIES)
         if (is_bought or is_listed) and change.value != "no":
