@@ -66,7 +66,7 @@ barrier.no-method: {en: "We found no supported method that meets the requirement
 enter: {en: "Enter it.", ja: "確認して入力する。"}
 no-fix: {en: "We found no fix.", ja: "対策は見つかっていない。"}
 if: {en: "If {facts}: {fix}", ja: "{facts}場合: {fix}"}
-if.and: {en: " and ", ja: "場合で、かつ"}
+if.and: {en: "{one} and {other}", ja: "{one}場合で、かつ{other}"}
 fact: {en: "“{what}” of {who} is “{value}”", ja: "{who}の「{what}」が「{value}」である"}
 relax: {en: "Relax {what}: {change}.", ja: "{what}の緩和: {change}。"}
 relax.with: {en: "Relax {what}: {change}, with {method}.", ja: "{what}の緩和: {change}。方式は{method}とする。"}

@@ -17,7 +17,7 @@ MINUS = "\N{MINUS SIGN}"
 
 def test_the_recommended_option_comes_first_and_the_design_is_marked():
     found = rows(report(assess(released("two-layers"))), "Decision", "Option", "Consequence")
-    advised, present = (row for row in found if row["Decision"] == "2. Guest cluster: Accounts")
+    advised, present = (row for row in found if row["Decision"] == "1. Guest cluster: Accounts")
     assert advised["Option"] == "Recommended: The host cluster alone."
     assert re.search(r"simpler to operate \[\d\].*within 6 min", advised["Consequence"])
     saving = rf"{MINUS}32 Windows Server Standard core licences.* \(about {MINUS}\d+ %\)"

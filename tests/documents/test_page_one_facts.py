@@ -10,7 +10,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from tests.support.finished_designs import finished
-from tests.support.rationale import chapter, happens, misses
+from tests.support.rationale import chapter, happens, misses, recommended_changes
 
 CLUSTER = "name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}"
 APP = "name: APP, site: Main, product: other"
@@ -36,9 +36,9 @@ def verdict(advice):
 @pytest.mark.sweep
 def test_the_verdict_and_the_misses_begin_with_the_same_requirement():
     advice = advised(["name: Main, host_release: 2022, host_count: 1"], [APP])
-    text = page_one(advice)
+    text = report(advice, "en")
     first = misses(text)[0]
-    assert f"Not met for APP: {first['Requirement'].lower()}" in text
+    assert "APP" in recommended_changes(text)[0]["Problem"]
     assert f"Not met for APP: {first['Requirement'].lower()}" in verdict(advice)
     assert len(misses(text)) == len(briefing_of(advice).misses)
 
@@ -48,7 +48,7 @@ def test_the_verdict_and_the_misses_begin_with_the_same_requirement():
 def test_a_miss_names_all_whom_it_concerns(minutes, missing):
     answers = f"site: Main, product: other, cluster_aware: no, tolerated: {{outage: {minutes} min}}"
     advice = advised([CLUSTER], [f"name: {name}, {answers}" for name in ("Billing", "Payroll")])
-    assert [row["VMs"] for row in misses(page_one(advice))] == missing
+    assert [row["VMs"] for row in misses(report(advice, "en"))] == missing
     assert ("Billing and Payroll" in verdict(advice)) == bool(missing)
 
 

@@ -55,10 +55,10 @@ def test_a_guest_that_the_hosts_refuse_is_not_counted_again_as_out_of_support():
         f"  - {{name: {name}, site: S, product: other, guest_system: {system}, {SIZE}}}\n"
         for name, system in (("Scanner", 2003), ("Archive", 2012))
     )
-    summary = chapter(report(advised(CLUSTER % "" + machines), "en"), "1. Summary")
-    missed = {row["Status"]: row["VMs"] for row in rows(summary, "Status")}
+    fixes = chapter(report(advised(CLUSTER % "" + machines), "en"), "and their fixes")
+    missed = {row["Status"]: row["VMs"] for row in rows(fixes, "Status")}
     assert (missed["Not met"], missed["At risk"]) == ("Scanner", "Archive")
-    assert sum("Scanner" in row["Subject"] for row in decisions(summary)) == 1
+    assert sum("Scanner" in row["Subject"] for row in decisions(fixes)) == 1
 
 
 @pytest.mark.parametrize("is_required", [True, False])

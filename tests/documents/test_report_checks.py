@@ -178,5 +178,5 @@ def test_the_summary_promises_no_restart_without_room():
         "workloads: [{name: App, site: S, product: other, instances: 6, memory: 40}]"
     ).design
     text = in_one(advise(design, AS_OF), "en")
-    assert happens(text, "a host fails")["App"].way == "no room for all VMs"
+    assert happens(text, "a host fails")["App"].way == "no room for all VMs – not met"
     assert "may stay down for lack of memory" in text

@@ -25,6 +25,19 @@ class Evidence(NamedTuple):
     blueprint: Blueprint
     rows: list[Row]
 
+    @property
+    def needed_ports(self) -> int | None:
+        """The fewest ports that each host needs, if their lack is the cause."""
+        if self.rows[0].reason != "too-few-adapters":
+            return None
+        return self.blueprint.sites[self.blueprint.clusters[self.rows[0].cluster].site].adapters[0]
+
+    @property
+    def is_plainly_short(self) -> bool:
+        """Whether there is less than is needed, and not just too little reserve."""
+        row = self.rows[0]
+        return bool(row.achieved and row.required and row.achieved[0] < row.required)
+
 
 class Barrier(StrEnum):
     """Why the plan relaxes a target."""

@@ -46,7 +46,7 @@ def objections_removed_by_plan(advice: Advice, plan: Plan) -> list[Unfollowed]:
     """Return the discouraged wishes that the plan settles, so that its rows tell them."""
     was, now = (briefing_of(own).blueprint.discouraged_wishes for own in (advice, plan.after))
     wishes = (Unfollowed(*wish) for wish in was if wish not in now)
-    return [wish for wish in wishes if wish.topic != "guest_layer"]  # two layers are always told
+    return [wish for wish in wishes if wish.decision != "guest_layer"]  # two layers are always told
 
 
 def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:

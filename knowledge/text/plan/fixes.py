@@ -16,7 +16,12 @@ from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point
 from knowledge.search.comparison.protection import lost_protection
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
-from knowledge.text.catalogue import first_existing_phrase, phrase, wording_catalogue
+from knowledge.text.catalogue import (
+    first_existing_phrase,
+    join_with_catalogue_separators,
+    phrase,
+    wording_catalogue,
+)
 from knowledge.text.estate.cures import instructions_for_changed_answers, narrowing_warnings
 from knowledge.text.estate.lost_protection import (
     lost_protection_and_effect_text,
@@ -59,7 +64,11 @@ class FixWriter:
         ]
         if not facts:
             return text
-        return self._say("if", facts=self._say("if.and").join(facts), fix=text)
+        return self._say(
+            "if",
+            facts=join_with_catalogue_separators(facts, self.language, "plan.if.and"),
+            fix=text,
+        )
 
     def concessions(self) -> Iterator[str]:
         """Yield a sentence for each requirement that is lowered."""

@@ -7,7 +7,6 @@ from functools import partial
 from math import inf
 
 from knowledge.advice import Advice
-from knowledge.briefing.choices.ways_out import LACK_OF_PORTS
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import round_up_duration
@@ -18,7 +17,7 @@ from knowledge.briefing.plan.diagnosis import (
     evidence_for,
     grounds_of,
 )
-from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
+from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
@@ -131,15 +130,14 @@ def _shortage_sentence(evidence: Evidence, language: str) -> str:
     """Return what there is and what is needed; empty where the figures do not show the cause."""
     blueprint, (row, *_) = evidence
     whom = row_subject_name(row, blueprint, language)
-    if row.reason == LACK_OF_PORTS[0]:
-        least, _ = blueprint.sites[blueprint.clusters[row.cluster].site].adapters
+    if least := evidence.needed_ports:
         return phrase("plan.short.ports", language, whom=whom, needs=least)
     if not (row.achieved and row.required):
         return ""
     has, needs = f"{row.achieved[0]:,.0f}", f"{row.required:,}"
     if row.measure is Measure.BANDWIDTH:
         needs = needed_bandwidth_text(row.least_required or row.required, row.required, language)
-    elif row.status is not Status.NOT_MET or row.required <= row.achieved[0]:
+    elif not evidence.is_plainly_short:
         return ""
     if row.measure is Measure.RETENTION:
         has, needs = (duration_text(int(own), language) for own in (row.achieved[0], row.required))
