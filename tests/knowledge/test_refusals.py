@@ -256,14 +256,14 @@ TOLD = {
         SAN,
         "product: exchange, deployment: standalone, wishes: {guest_layer: guest-cluster}",
         "not clustered on shared disks",
-        ["without protection inside the guests"],
+        ["with the host cluster alone"],
         "iSCSI",
     ),
     "the loss of the only site without Azure": (
         f"{SAN}, offsite: {{azure: no, backup: no}}, witness: {{two_places: no}}",
         "product: other, survive: {site: yes}",
         "at another location",
-        ["a second site"],
+        ["Add a recovery site"],
         "Azure",
     ),
 }

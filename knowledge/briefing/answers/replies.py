@@ -13,6 +13,7 @@ from facts.sections.own_words import (
     id_from_topic_and_facts,
     topic_of_id,
 )
+from facts.sections.signatures import words_of_key
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import (
@@ -149,11 +150,18 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
     topics = ("unanswered", *trades_by_topic(), *_CONDITIONS)
     places = dict.fromkeys(CURED_TOPICS, -1) | {topic: place for place, topic in enumerate(topics)}
     earlier = {new: old for old in replies for new in ids_standing_for(advice, old)[:1]}
+    signatures = advice.design.signed[-1:]
+    signed = [
+        word for own in signatures for key, _ in own.decided for word in words_of_key(key)[:1]
+    ]
 
-    def rank(key: str) -> tuple[bool, int]:
+    def rank(key: str) -> tuple[int, int]:
         place = places.get(found[key].topic, len(places))
-        is_opposed = _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY))
-        return place > places["unanswered"] and not is_opposed, place
+        if place <= places["unanswered"]:
+            return -1, place
+        if signatures:  # the signed order stays
+            return signed.index(key) if key in signed else len(signed), place
+        return not _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY)), place
 
     for number, key in enumerate(sorted(found, key=rank), 1):
         earlier_id = "" if key in replies else earlier.get(key, "")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from enum import StrEnum
+from math import inf
 from typing import NamedTuple
 
 from knowledge.advice import Advice
@@ -72,6 +73,12 @@ def evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
             alike = [row for row in known if row.event is first.event and row.measure in measures]
             return Evidence(blueprint, alike)
     return Evidence(blueprint_of(advice), [])
+
+
+def time_beyond_target(row: Row) -> float:
+    """Return the worst downtime or data loss of a row; 0 if no such figure explains its miss."""
+    worst = row.achieved[1] if row.achieved else inf
+    return worst if row.required is not None and row.required < worst < inf else 0
 
 
 def grounds_of(advice: Advice, refusal: Refused) -> dict[Ground, list[str]]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
-from math import inf
 
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Missed, Refused
@@ -16,6 +15,7 @@ from knowledge.briefing.plan.diagnosis import (
     barriers_of,
     evidence_for,
     grounds_of,
+    time_beyond_target,
 )
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Event
@@ -149,11 +149,9 @@ def _shortage_sentence(evidence: Evidence, language: str) -> str:
 def _recovery_sentences(evidence: Evidence, language: str) -> Iterator[str]:
     """Yield the worst downtime and the worst data loss, each beside its targets."""
     blueprint, rows = evidence
-
-    def worst(row: Row) -> float:
-        return row.achieved[1] if row.achieved and row.required is not None else inf
-
-    kinds = group_by_key((row.measure if worst(row) < inf else "unbounded", row) for row in rows)
+    kinds = group_by_key(
+        (row.measure if time_beyond_target(row) else "unbounded", row) for row in rows
+    )
     for kind, alike in kinds.items():
         values = {
             "when": _when(alike[0], language),
@@ -168,7 +166,7 @@ def _recovery_sentences(evidence: Evidence, language: str) -> Iterator[str]:
         yield phrase(
             f"plan.miss.{kind}",
             language,
-            time=duration_text(round_up_duration(max(map(worst, alike))), language),
+            time=duration_text(round_up_duration(max(map(time_beyond_target, alike))), language),
             target=join_with_conjunction(targets, language, "or"),
             **values,
         )
