@@ -207,7 +207,7 @@ TOLD = {
         STANDARD.replace("smb3: no", "smb3: no, s2d: no"),
         NO_LOSS,
         "host cluster",
-        ["lower requirement", "RPO of APP to 1 min"],
+        ["Relax the RPO of APP: 0 → 1 min"],
         "pool the local drives",
     ),
     "a preferred pool on Standard": (
