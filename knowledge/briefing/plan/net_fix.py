@@ -34,11 +34,15 @@ class NewFigure(NamedTuple):
 
 
 class NetFix:
-    """The net difference of a fix. One without a trial has only its changed answers."""
+    """The net difference of a fix. One without a trial has only its changed answers.
 
-    def __init__(self, advice: Advice, fix: Choice) -> None:
+    Side effects that later steps undo on the way to a ``final`` design are left out.
+    """
+
+    def __init__(self, advice: Advice, fix: Choice, final: Advice | None = None) -> None:
         self.fix, self._changed = fix, fix.changed_answers
         self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
+        self._final = final or self.after
         self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
 
     @cached_property
@@ -117,6 +121,8 @@ class NetFix:
                     else not is_guest_level_method(method)
                     and method == chosen_method(now, Event.SITE)
                 )
+                last = blueprint_of(self._final).workloads.get(name, now)
+                is_other &= chosen_method(last, event) == method
                 if method and ((event, name) in asked or (is_other and not is_implied)):
                     yield event, now
 
@@ -136,7 +142,8 @@ class NetFix:
     def new_warnings(self) -> list[Noted]:
         """The kinds of warning that the fix brings, apart from a second layer of clusters."""
         known = {_TWO_LAYERS, *(own.id for own in firm_warnings(self.before))}
-        return [*{own.id: own for own in firm_warnings(self.after) if own.id not in known}.values()]
+        lasting = {own.id for own in firm_warnings(self._final)} - known
+        return [*{own.id: own for own in firm_warnings(self.after) if own.id in lasting}.values()]
 
     @cached_property
     def added_guest_clusters(self) -> list[str]:

@@ -74,7 +74,8 @@ def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
     if not fault.has_recommended_fix:
         work = join_sentences(_instead_of_fix(advice, fault, language), language)
         return PlanRow(numbered, causes, "", work, language)
-    net = NetFix(advice, fault.best_fix)
+    plan = plan_of(advice)
+    net = NetFix(advice, fault.best_fix, plan.after if plan else None)
     words = FixWriter(net, language)
     concession = join_sentences(words.concessions(), language)
     work = join_sentences(words.actions(), language)

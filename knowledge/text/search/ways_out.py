@@ -4,8 +4,13 @@ from __future__ import annotations
 
 from knowledge.advice import Advice
 from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.choices.needed_steps import steps_needed_by
+from knowledge.briefing.decision_kinds import Choice, Decision
 from knowledge.briefing.decisions import decisions_on_refused
+from knowledge.briefing.plan.net_fix import NetFix
+from knowledge.search.trials import is_small_design
 from knowledge.text.catalogue import phrase
+from knowledge.text.plan.fixes import FixWriter
 from knowledge.text.search.customer_decisions import choice_instruction
 from knowledge.text.search.refusals import Refusal, worded_refusals
 from knowledge.text.sentences import comma_list, join_sentences
@@ -28,10 +33,20 @@ def ways_out_text(advice: Advice, refusal: Refusal, language: str) -> str:
         phrase(
             "refusals.way-out" if choice.is_recommended else "refusals.other-way",
             language,
-            said=choice_instruction(advice, decision, choice, language),
+            said=_with_needed_steps(advice, decision, choice, language),
         )
         for decision in decisions_on_refused(advice, refusal.subject, refusal.names)
         for choice in choices_of(advice, decision)
         if not choice.is_current
     )
     return join_sentences(dict.fromkeys(texts), language)
+
+
+def _with_needed_steps(advice: Advice, decision: Decision, fix: Choice, language: str) -> str:
+    """Return a fix after the earlier steps that it needs. A large design names them all."""
+    is_searched = fix.tried and is_small_design(advice)
+    steps = steps_needed_by(advice, fix) if is_searched else fix.earlier_steps
+    final = fix.tried.after if fix.tried else None
+    writers = (FixWriter(NetFix(advice, step.best_fix, final), language) for step in steps)
+    texts = [words.label(with_risks=True) for words in writers]
+    return join_sentences([*texts, choice_instruction(advice, decision, fix, language)], language)
