@@ -136,12 +136,6 @@ def first_row_with_import_doubt(briefing: Briefing) -> tuple[Row, str] | None:
     return None
 
 
-def first_missed_row_group_except_refusals(briefing: Briefing) -> tuple[Row, ...]:
-    """Return the first group of missed rows that is not a refusal by the rules; empty if none."""
-    groups = missed_rows_grouped_by_cure(briefing.assessment)
-    return next((rows for rows in groups if not rows[0].is_refusal), ())
-
-
 def is_obstacle_reason_for_first_miss(briefing: Briefing, obstacle: Obstacle) -> bool:
     """Return whether the first miss is caused by this obstacle.
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -48,8 +48,8 @@ class Offer:
     result: Callable[[], Design | Advice]
     form: Callable[[], Callable[[Design], Design | None]] | None = None
     then: Callable[[], None] | None = None
-    note: str = ""
-    """What the table does not show, such as the facts that are recorded; in Markdown."""
+    notes: Callable[[], Iterable[str]] = tuple
+    """Returns paragraphs of Markdown on what the table does not show. It may run trials."""
 
 
 @dataclass
@@ -61,6 +61,7 @@ class _PendingOffer:
     design: Design
     """The offered design as it is stored: without the required answers that are missing."""
     preview: Preview | None = None
+    note: str = ""
 
 
 def show_offer_button(label: str, key: str, offer: Offer, **options: Any) -> None:
@@ -100,10 +101,10 @@ def _show_dialog_content() -> None:
         st.markdown(
             f"**{pending.offer.what}** {in_small_letters(ui_text('screens.offer.unchanged-yet'))}"
         )
-        if pending.offer.note:
-            st.markdown(pending.offer.note)
         with st.spinner(ui_text("screens.offer.working")):
             preview = pending.preview or _build_and_store_preview(pending)
+        if pending.note:
+            st.container(key="offer-note").markdown(pending.note)
         if preview.losses:
             _show_lost_protection_warning(preview)
         _show_before_and_after_table(preview)
@@ -121,6 +122,7 @@ def _build_and_store_preview(pending: _PendingOffer) -> Preview:
     complete = with_missing_required_answers_filled(pending.design)
     if stated_design(known) != complete:
         known = recommended(complete, before.as_of, known)
+    pending.note = "\n\n".join(filter(None, pending.offer.notes()))
     pending.preview = preview_change(before, known)
     return pending.preview
 

@@ -13,7 +13,6 @@ from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import Guidance
-from knowledge.search.cures import cure_for_row
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.methods.by_exception import design_with_method_as_exception
 from knowledge.search.methods.rows import choices_of_method
@@ -206,7 +205,7 @@ def _method_detail_lines(table: MethodTable, method: Method, words: MethodText) 
         else _text_with_source_links(words.reason, words.records),
         "wait": prose(words.wait),
         "remedy": ""
-        if way_out_of_house_rule(method)
+        if way_out_of_house_rule(method) or table.worst_miss_of_chosen(method)
         else prose(method_way_out_or_alternative_text(table, method, current_language())),
         "adds": escaped(words.adds),
     }
@@ -221,9 +220,9 @@ def _text_with_source_links(text: str, records: Iterable[Guidance | None]) -> st
 
 
 def _show_remedy_buttons(index: Index, table: MethodTable, method: Method, key: str) -> None:
-    """Show buttons for the cure of a chosen method's worst miss and for the first way out."""
-    if (miss := table.worst_miss_of_chosen(method)) and (found := cure_for_row(table.advice, miss)):
-        cure.show_cure_button(index, [miss], found, f"method-remedy\n{key}")
+    """Offer the plan's step for a chosen method's worst miss, or the first way out."""
+    if miss := table.worst_miss_of_chosen(method):
+        cure.offer_step_of_plan(index.advice, miss, f"method-remedy\n{key}")
     way = next(iter(remedy_for_method(table, method).ways), None)
     if way is None:
         return

@@ -123,7 +123,8 @@ def _show_requirement_selector_and_details(
     if chosen is not None:
         with st.container(border=True, key="requirement-detail"):
             st.markdown(_row_explanation_markdown(briefing, _merge_rows(groups[chosen])))
-            cure.search_and_offer_cure(index, groups[chosen])
+            cure.offer_step_of_plan(index.advice, groups[chosen][0], "cure-apply")
+            cure.show_fields_of_assumed_figures(groups[chosen])
 
 
 def _number_duplicate_labels(labels: Sequence[str]) -> list[str]:

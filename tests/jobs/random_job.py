@@ -2,8 +2,9 @@
 
     python -m tests.jobs.random_job FIRST_SEED JOBS STEPS
 
-Most steps use any control that the page shows. Renaming, choosing, choosing back, signing, pricing
-and reopening take several clicks in a row, so the job also goes for them on purpose.
+Most steps use any control that the page shows. Renaming, choosing, choosing back, applying the
+plan, signing, pricing and reopening take several clicks in a row, so the job also goes for them on
+purpose.
 """
 
 import gc
@@ -19,6 +20,7 @@ from decimal import Decimal
 from facts.cluster_plan import cluster_names_by_site
 from facts.design_file import parse, write
 from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import proposal_of
 from screens.session.design_edits import with_missing_required_answers_filled
@@ -96,6 +98,7 @@ class _Job:
             self.undo_and_redo: 2,
             self.take_a_choice: 4,
             self.change_mind: 4,
+            self.apply_all: 5,
             self.sign: 2,
             self.enter_prices: 1,
             self.save_and_reopen: 1,
@@ -281,6 +284,24 @@ class _Job:
             self.press(self.source.choice(choices))
             if self.page.dialog is None:
                 checks.assert_same_result(*self.advices, "keeping a choice")
+
+    def apply_all(self):
+        """Apply the plan, and undo it. Half of the time the faults stay, for the later steps."""
+        self.open_decisions()
+        if self.page.control("close-decisions") is None:
+            return
+        design, plan = self.page.design, plan_of(self.page.last_advice)
+        button = self.page.control("plan-apply")
+        assert (button is not None) == bool(plan and plan.steps), "the button is not the plan's"
+        if button is None:
+            return
+        self.press(button)
+        self.press(self.page.control("offer-apply"))
+        checks.assert_plan_delivered(plan, self.page.design)
+        self.press(self.page.control("undo-button"))
+        assert self.page.design == design, "one undo did not take the whole plan back"
+        if self.source.random() < 0.5:
+            self.press(self.page.control("redo-button"))
 
     def change_mind(self):
         """Take another option of an open decision, perhaps save or sign, and choose back."""

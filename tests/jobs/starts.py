@@ -20,9 +20,11 @@ _EXAMPLES = (
     "sized-small-firm-2025",
     "sized-campus-2025",
     "fci-on-vhd-set-2019",
+    "guest-cluster-wish-2008r2",
     "two-workgroup-hosts-2022",
 )
 _STORED = ("accepted-then-rename", "follow-up-error", "signing-changes-rivals")
+_WITH_FAULTS = ("four-shortages", "target-out-of-reach")
 QUESTIONS = [question for entity in ENTITIES for question in questions(entity)]
 _TEXTS = {
     "as_of": "2026-12-28",
@@ -99,12 +101,14 @@ def padded_design():
 
 
 def starting_design(source):
-    """Return an example, a stored or a random design, or None for the empty page."""
-    match source.randrange(4):
+    """Return an example, a stored, a random or a faulty design, or None for the empty page."""
+    match source.randrange(6):
         case 0:
             return example(source.choice(_EXAMPLES))
         case 1:
             return stored_design(source.choice(_STORED))
         case 2:
             return design_with_random_answers(source, 6)
+        case 4 | 5:
+            return stored_design(source.choice(_WITH_FAULTS))
     return None

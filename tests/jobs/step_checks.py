@@ -152,6 +152,30 @@ def assert_choice_acts(advice, numbered, choice):
     assert numbered.id in made, f"{name} is not recorded"
 
 
+def assert_plan_delivered(plan, design):
+    """A fresh assessment has the status, conditions and order list that the plan told."""
+    applied = fresh_advice(design)
+    assert_same_result(plan.after, applied, "compared with the plan, applying it")
+    _assert_same(_verdict_of(plan.after), _verdict_of(applied), "the plan told another result")
+
+
+def _verdict_of(advice):
+    """Return status, conditions and ordered sizes. An added site gets its name later."""
+    briefing = briefing_of(advice)
+    sites = {site.name: position for position, site in enumerate(advice.design.sites)}
+    conditions = (
+        (own.proviso, frozenset(map(sites.get, own.sites)), frozenset(own.workloads))
+        for own in briefing.conditions
+    )
+    sizes = (
+        (sites.get(item.site), item.kind, name, value)
+        for item in briefing.assessment.order_items
+        for name, value in item.details
+        if isinstance(value, int | float)
+    )
+    return Counter([briefing.overall_status, *conditions, *sizes])
+
+
 def answers_of(design):
     owners = (*design.sites, *design.workloads, *design.links)
     return design.answers, [(own.name, own.answers, own.today) for own in owners if own.answers]

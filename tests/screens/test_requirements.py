@@ -69,7 +69,7 @@ def test_a_cure_is_applied_to_like_workloads_and_undone():
 
 def test_the_table_seeks_a_cure_on_demand_only(monkeypatch):
     calls = []
-    monkeypatch.setattr(cure, "cure_for_row", lambda *args: calls.append(args))
+    monkeypatch.setattr(cure, "decision_on_row", lambda *args: calls.append(args))
     at = opened("en", one_site(APP={"tolerated.outage": 300}), "architecture", parts=[REQUIREMENTS])
     assert not calls
     choose_first(at)

@@ -12,3 +12,15 @@ decide.search: {en: Search, ja: 具体案を探す}
 decide.ways-out: {en: Show solutions, ja: 対応案を表示}
 decide.keep-all: {en: Keep all as proposed, ja: すべて提案どおりに決定}
 decide.close: {en: Close, ja: 閉じる}
+plan.searching: {en: Working out the recommended changes, ja: 推奨する対策を検討しています}
+plan.column.number: {en: "No.", ja: "No."}
+plan.column.problem: {en: Problem, ja: 問題点}
+plan.column.change: {en: Recommended change, ja: 推奨する対策}
+plan.first-of: {en: "We recommend {count} changes. The first: {first}", ja: "推奨する対策は {count} 件です。1 件目: {first}"}
+plan.apply: {en: "Apply all…", ja: "すべて適用…"}
+plan.offer.one: {en: Apply the recommended change., ja: 推奨する対策を適用します。}
+plan.offer.many: {en: "Apply all {count} recommended changes.", ja: "推奨する {count} 件の対策をすべて適用します。"}
+plan.brings-along.one: {en: "This fix needs another change, which is applied with it:", ja: この対策の前提となる次の対策も、あわせて適用します。}
+plan.brings-along.many: {en: "This fix needs {count} other changes, which are applied with it:", ja: "この対策の前提となる次の {count} 件の対策も、あわせて適用します。"}
+plan.relaxes.one: {en: "This relaxes a target:", ja: 次の目標を緩和します。}
+plan.relaxes.many: {en: "This relaxes these targets:", ja: 次の目標を緩和します。}

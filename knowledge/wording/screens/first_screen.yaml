@@ -22,7 +22,6 @@ variants.take: {en: Use this variant, ja: この案を採用}
 requirements.shortage: {en: "{subject} ({event}): {required} needed, {achieved} available.", ja: "{subject} ({event}): {required}が必要ですが、使用できるのは{achieved}です。"}
 requirements.choose: {en: Show the reasons for a requirement and what to change, ja: 判定の根拠と対応案を表示する要件}
 working: {en: "Working out the result…", ja: "結果を計算しています…"}
-requirements.searching: {en: Looking for the smallest change, ja: 最小限の変更を探しています}
 requirements.confirm: {en: "I have checked: it is right", ja: 確認済みとして確定}
 requirements.missing: {en: "To judge it, answer for {name}: **{question}**", ja: "判定するには回答してください ({name}): **{question}**"}
 requirements.unsupported: {en: "Guest OS not supported on these hosts: {names}. **Upgrade or retire them, or keep them on another platform.**", ja: "このホストではサポートされないゲスト OS: {names}。**更改または廃止するか、別の基盤に残してください。**"}

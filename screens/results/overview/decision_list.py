@@ -13,7 +13,6 @@ from knowledge.advice import Advice
 from knowledge.briefing.answers.agreement import Agreement
 from knowledge.briefing.answers.choosing import (
     choices_as_proposed,
-    design_with_choice,
     record_of_keeping,
 )
 from knowledge.briefing.answers.replies import NumberedDecision, open_decisions
@@ -22,7 +21,6 @@ from knowledge.briefing.decisions import are_decisions_quick_to_find
 from knowledge.text.search.customer_decisions import (
     ChoiceText,
     DecisionText,
-    choice_note,
     customer_decision_texts,
     decision_subject,
     decision_text,
@@ -30,7 +28,8 @@ from knowledge.text.search.customer_decisions import (
 from screens.common.knowledge_links import record_link
 from screens.common.verdict_badge import badge
 from screens.questionnaire.widgets import Style
-from screens.results.change_dialog import Offer, show_offer_button
+from screens.results.change_dialog import show_offer_button
+from screens.results.decision_offers import offer_for_choice
 from screens.results.own_words import save_own_words, show_validated_text_field
 from screens.session import selection, state
 from screens.session.design_edits import Place
@@ -95,7 +94,7 @@ def _show_decision(advice: Advice, text: DecisionText) -> None:
         reply = words.replies.get(numbered.id, numbered.reply)
         subject = reply.subject or shorten_to_reply_subject(text.question)
         reply = replace(reply, remark=normalize_remark_to_one_line(typed), subject=subject)
-        save_own_words(words.with_reply(numbered.id, reply))
+        save_own_words(numbered.words_with_reply(words, reply))
 
     caveat = in_small_letters(prose(text.caveat)) if text.caveat else ""
     st.markdown(f"**{numbered.number}\\. {escaped(text.question)}** {caveat}")
@@ -145,19 +144,7 @@ def _show_choice(advice: Advice, text: DecisionText, worded: ChoiceText) -> None
             args=(_ASKED_FOR, numbered.id),
         )
     else:
-        changed = partial(
-            design_with_choice,
-            advice,
-            numbered,
-            choice,
-            subject=text.question,
-            new_site=ui_text("methods.new-site"),
-        )
-        offer = Offer(
-            f"{escaped(text.question)} – {prose(worded.label)}",
-            changed,
-            note=prose(choice_note(numbered.decision, choice, current_language())),
-        )
+        offer = offer_for_choice(advice, numbered, choice, worded.label)
         with button:
             show_offer_button(ui_text("screens.decide.choose"), key, offer)
 
@@ -180,5 +167,7 @@ def _keep(advice: Advice, kept: Iterable[tuple[NumberedDecision, Choice]]) -> No
     for shown, choice in kept:
         numbered = replace(shown, reply=words.replies.get(shown.id, shown.reply))
         subject = decision_subject(advice, numbered.decision, current_language())
-        words = words.with_reply(numbered.id, record_of_keeping(advice, numbered, choice, subject))
+        words = numbered.words_with_reply(
+            words, record_of_keeping(advice, numbered, choice, subject)
+        )
     save_own_words(words)

@@ -24,7 +24,14 @@ from screens.results import cure, picture_panel
 from screens.results.cheaper_model import show_cheaper_hosts_offer as show_cheaper_model
 from screens.results.details import failures
 from screens.results.notices import Notice, current_notice
-from screens.results.overview import answer_rows, conditions, decision_list, refusal, what_happens
+from screens.results.overview import (
+    answer_rows,
+    conditions,
+    decision_list,
+    plan,
+    refusal,
+    what_happens,
+)
 from screens.session import open_tab, selection
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped
@@ -52,8 +59,9 @@ def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
             offer = st.empty()
             cure.ask_for_input_if_status_unknown(index)
             conditions.show_first_answerable_condition(index)
-            is_refused = refusal.show_first_refusal(index.advice)
-            place_of_cure = st.empty()
+            refusal.show_first_refusal(index.advice)
+            cure.offer_to_leave_out_unrunnable_guests(index)
+            plan_line = st.empty()
         decisions = st.container() if st.session_state.get(decision_list.OPEN) else st.empty()
         rows, beside = st.columns([31, 69], gap="small")
         with beside:
@@ -71,13 +79,14 @@ def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
     def finish() -> None:
         if st.session_state.get(decision_list.OPEN):
             with decisions:
+                with st.container():  # the list keeps its place when the plan goes
+                    plan.show_plan_table(index.advice)
                 decision_list.show_decisions(index.advice)
+        elif briefing_of(index.advice).misses:
+            with plan_line.container():
+                plan.show_plan_line(index.advice)
         with button:
             decision_list.show_decisions_button(index.advice)
-        if is_refused:
-            cure.offer_rebuilding_cure_beside_refusal(index, place_of_cure)
-        else:
-            cure.offer_cure_for_worst_miss(index, place_of_cure)
         if since.changes_since_last_signature(index.advice) and cheaper_hosts_if_unsigned(
             index.advice
         ):

@@ -15,24 +15,20 @@ from knowledge.text.search.refusals import (
 )
 from screens.common.summary_text import display_names
 from screens.common.verdict_badge import verdict_badge
-from screens.results.overview.decision_list import OPEN
 from screens.streamlit_support.escape_markdown import (
     escaped,
     prose_keeping_code_spans,
 )
-from screens.streamlit_support.language import current_language, ui_text
+from screens.streamlit_support.language import current_language
 
 
-def show_first_refusal(advice: Advice) -> bool:
-    """Show the first refusal and a button to its ways out; return whether anything is refused.
-
-    The reason is not repeated if the verdict already opens with it.
-    """
+def show_first_refusal(advice: Advice) -> None:
+    """Show the first refusal, unless the verdict already opens with its reason."""
     obstacles = [
         obstacle for obstacle in root_cause_obstacles(advice) if obstacle.kind != "required"
     ]
     if not obstacles:
-        return False
+        return
     named_in_verdict = (
         obstacle
         for obstacle in obstacles
@@ -50,10 +46,6 @@ def show_first_refusal(advice: Advice) -> bool:
     sought = first.option or ANY_OPTION
     if not is_obstacle_reason_for_first_miss(briefing_of(advice), first):
         _show_refusal_reason(advice, decision, sought, names)
-    if not st.session_state.get(OPEN):
-        label = ui_text("screens.decide.ways-out")
-        st.button(label, key="ways-out", on_click=st.session_state.__setitem__, args=(OPEN, True))
-    return True
 
 
 def _show_refusal_reason(

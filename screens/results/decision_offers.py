@@ -1,0 +1,79 @@
+"""The offers to take one choice or the whole plan, with what their previews do not show."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import partial
+
+from facts.design import Design
+from knowledge.advice import Advice
+from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan
+from knowledge.briefing.answers.replies import NumberedDecision
+from knowledge.briefing.choices.locality import advice_before_choice
+from knowledge.briefing.choices.needed_steps import steps_needed_by
+from knowledge.briefing.decision_kinds import Choice, Decision
+from knowledge.briefing.plan.model import Plan
+from knowledge.text.search.customer_decisions import choice_note, decision_subject
+from knowledge.text.search.plan import plan_rows, relaxed_target_texts
+from screens.common.summary_text import plural_text
+from screens.results.change_dialog import Offer
+from screens.streamlit_support.escape_markdown import escaped, prose
+from screens.streamlit_support.language import current_language, ui_text
+
+
+def offer_for_plan(advice: Advice, plan: Plan) -> Offer:
+    """Return the offer to take all steps of the plan as one edit."""
+
+    def changed() -> Design:
+        subjects = {own.id: decision_subject(advice, own, current_language()) for own in plan.steps}
+        return design_with_plan(advice, subjects=subjects, new_site=ui_text("methods.new-site"))
+
+    def notes() -> Iterator[str]:
+        yield _bullets(change_texts(advice, plan.steps))
+        yield from _notes_on_relaxed_targets(advice, [own.best_fix for own in plan.steps])
+
+    return Offer(plural_text("screens.plan.offer", len(plan.steps)), changed, notes=notes)
+
+
+def offer_for_choice(
+    advice: Advice, numbered: NumberedDecision, choice: Choice, label: str
+) -> Offer:
+    """Return the offer to take one choice, whose unescaped name is ``label``."""
+    subject = decision_subject(advice, numbered.decision, current_language())
+    changed = partial(
+        design_with_choice,
+        advice,
+        numbered,
+        choice,
+        subject=subject,
+        new_site=ui_text("methods.new-site"),
+    )
+
+    def notes() -> Iterator[str]:
+        yield prose(choice_note(numbered.decision, choice, current_language()))
+        if not choice.tried:
+            return
+        before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
+        if needed := steps_needed_by(before, choice):
+            yield f"**{plural_text('screens.plan.brings-along', len(needed))}**"
+            yield _bullets(change_texts(before, needed))
+        yield from _notes_on_relaxed_targets(before, [*(own.best_fix for own in needed), choice])
+
+    return Offer(f"{escaped(subject)} – {prose(label)}", changed, notes=notes)
+
+
+def change_texts(advice: Advice, decisions: Iterable[Decision]) -> list[str]:
+    """Return what the plan recommends for some of its decisions, unescaped."""
+    ids = {own.id for own in decisions}
+    rows = plan_rows(advice, current_language())
+    return [row.change for row in rows if row.numbered.decision.id in ids]
+
+
+def _notes_on_relaxed_targets(advice: Advice, fixes: Iterable[Choice]) -> Iterator[str]:
+    if targets := relaxed_target_texts(advice, fixes, current_language()):
+        yield f"**{plural_text('screens.plan.relaxes', len(targets))}**"
+        yield _bullets(targets)
+
+
+def _bullets(texts: Iterable[str]) -> str:
+    return "\n".join(f"- {prose(text)}" for text in texts)

@@ -1,0 +1,75 @@
+"""The plan of a design with faults: as a table above the decisions, or else in one line."""
+
+from __future__ import annotations
+
+import streamlit as st
+
+from documents.writing.markdown import table
+from knowledge.advice import Advice
+from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
+from knowledge.briefing.plan.model import Plan
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
+from screens.common.knowledge_links import record_link
+from screens.results import cure
+from screens.results.change_dialog import show_offer_button
+from screens.results.decision_offers import change_texts, offer_for_plan
+from screens.results.overview.decision_list import OPEN
+from screens.streamlit_support.escape_markdown import prose
+from screens.streamlit_support.language import current_language, ui_text
+
+
+def show_plan_table(advice: Advice) -> None:
+    """Show the result after the plan, the button that applies it, and a row for each cause."""
+    if (plan := _searched_plan(advice)) is None:
+        return
+    language = current_language()
+    with st.container(key="result-plan", border=True, gap="xsmall"):
+        with st.container(horizontal=True, vertical_alignment="center"):
+            st.markdown(f"**{prose(plan_outcome_sentence(advice, language))}**", width="stretch")
+            _show_apply_button(advice, plan, ui_text("screens.plan.apply"), "plan-apply")
+        head = [ui_text(f"screens.plan.column.{key}") for key in ("number", "problem", "change")]
+        st.markdown(table(head, map(_cells, plan_rows(advice, language))))
+
+
+def show_plan_line(advice: Advice) -> None:
+    """Offer the plan beneath the verdict, with the figures that could make a change needless."""
+    plan = _searched_plan(advice)
+    worst = next(missed_rows_grouped_by_cure(assessment_of(advice)), ())
+    if not (plan or worst):
+        return
+    with st.container(horizontal=True, vertical_alignment="center"):
+        if plan:
+            st.markdown(_summary(advice, plan), width="stretch")
+        cure.show_fields_of_assumed_figures(worst)
+        label = ui_text("screens.decide.ways-out")
+        st.button(label, key="ways-out", on_click=st.session_state.__setitem__, args=(OPEN, True))
+        if plan:
+            _show_apply_button(advice, plan, ui_text("screens.offer.review"), "cure-apply")
+
+
+def _searched_plan(advice: Advice) -> Plan | None:
+    with st.spinner(ui_text("screens.plan.searching")):
+        return plan_of(advice)
+
+
+def _summary(advice: Advice, plan: Plan) -> str:
+    first = f"**{prose(change_texts(advice, plan.steps or plan.decisions)[0])}**"
+    if len(plan.steps) > 1:
+        return ui_text("screens.plan.first-of", count=len(plan.steps), first=first)
+    return first
+
+
+def _show_apply_button(advice: Advice, plan: Plan, label: str, key: str) -> None:
+    if plan.steps:
+        rows = (row for step in plan.steps for row in step.rows)
+        kind = cure.button_type((step.best_fix for step in plan.steps), rows)
+        show_offer_button(label, key, offer_for_plan(advice, plan), type=kind)
+
+
+def _cells(row: PlanRow) -> list[str]:
+    problem = prose(row.problem)
+    if row.record:
+        problem += f" ({record_link(row.record.id, ui_text('screens.decide.source'))})"
+    return [str(row.numbered.number), problem, prose(row.change)]
