@@ -85,6 +85,12 @@ def is_offer_dialog_open() -> bool:
     return state.pending_offer() is not None
 
 
+def is_offer_opened_by(key: str) -> bool:
+    """Return whether the dialog is open for the button with this key."""
+    pending = state.pending_offer()
+    return isinstance(pending, _PendingOffer) and pending.opener == key
+
+
 def show_offer_dialog_if_open() -> None:
     """Show the dialog if an offer is open; called once in each run of the page."""
     if is_offer_dialog_open():

@@ -7,6 +7,7 @@ row.site: {en: A site is lost, ja: サイト被災時}
 row.building: {en: A building is lost, ja: 1 棟の被災時}
 row.load: {en: Load, ja: 負荷}
 row.order: {en: To order, ja: 調達品}
+row.order.before-fixes: {en: Nothing so far. Fixes count once they are applied., ja: 現時点ではなし (対策分は適用後に計上)}
 row.risks: {en: "Risks ({count})", ja: "リスク ({count} 件)"}
 row.more: {en: "{count} more", ja: "ほか {count} 件"}
 row.usable: {en: "{size} TB usable", ja: "実効容量{size} TB"}

@@ -61,6 +61,8 @@ def _storage_cluster_or_order_lines(name: str, briefing: Briefing) -> list[str]:
             and not assessment.order_items
         ):
             return [ui_text("order.note.no-memory")]
+        if briefing.misses and not assessment.order_items:
+            return [ui_text("screens.row.order.before-fixes")]
         return _order_summary_lines(assessment.order_items)
     return _lines_grouping_places_with_equal_text(
         (

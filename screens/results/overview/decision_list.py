@@ -15,13 +15,12 @@ from knowledge.briefing.answers.choosing import (
     choices_as_proposed,
     record_of_keeping,
 )
-from knowledge.briefing.answers.replies import NumberedDecision, open_decisions
+from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.decisions import are_decisions_quick_to_find
 from knowledge.text.search.customer_decisions import (
     ChoiceText,
     DecisionText,
-    customer_decision_texts,
     decision_subject,
     decision_text,
 )
@@ -59,21 +58,17 @@ def show_decisions_button(advice: Advice) -> None:
 def show_decisions(advice: Advice) -> None:
     """Show every decision with its choices. This is slow, because each choice is assessed."""
     with st.container(key="result-decisions", border=True, gap="xsmall"):
-        with st.spinner(ui_text("screens.decide.working")):
-            texts = [
-                decision_text(advice, text.numbered.asked_for(), current_language())
-                if text.numbered.id == st.session_state.get(_ASKED_FOR)
-                else text
-                for text in customer_decision_texts(advice, current_language())
-            ]
-        if texts:
+        if decisions := numbered_decisions(advice):
             headings = ("option", "consequence", "order")
             for column, key in zip(st.columns(_COLUMN_WIDTHS), headings, strict=False):
                 column.markdown(f"**{ui_text(f'deciding.column.{key}')}**")
         else:
             st.markdown(ui_text("deciding.none"))
-        for text in texts:
-            _show_decision(advice, text)
+        # One by one, so that a click on the plan waits for one decision at most.
+        listed = st.container(gap="xsmall")
+        with st.spinner(ui_text("screens.decide.working")), listed:
+            for numbered in decisions:
+                _show_decision(advice, _worded(advice, numbered))
         with st.container(horizontal=True, horizontal_alignment="right"):
             if proposed := choices_as_proposed(advice):
                 label = ui_text("screens.decide.keep-all")
@@ -84,6 +79,14 @@ def show_decisions(advice: Advice) -> None:
                 on_click=st.session_state.__setitem__,
                 args=(OPEN, False),
             )
+
+
+def _worded(advice: Advice, numbered: NumberedDecision) -> DecisionText:
+    language = current_language()
+    if numbered.id == st.session_state.get(_ASKED_FOR):
+        return decision_text(advice, numbered.asked_for(), language)
+    key = f"shown decision {numbered.id} {language}"
+    return advice.once(key, lambda: decision_text(advice, numbered, language))
 
 
 def _show_decision(advice: Advice, text: DecisionText) -> None:

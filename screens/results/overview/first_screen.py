@@ -21,6 +21,7 @@ from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.search import trade_offs
 from screens.common.advice_index import Index, current_advice_index
 from screens.results import cure, picture_panel
+from screens.results.change_dialog import is_offer_opened_by
 from screens.results.cheaper_model import show_cheaper_hosts_offer as show_cheaper_model
 from screens.results.details import failures
 from screens.results.notices import Notice, current_notice
@@ -81,7 +82,8 @@ def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
             with decisions:
                 with st.container():  # the list keeps its place when the plan goes
                     plan.show_plan_table(index.advice)
-                decision_list.show_decisions(index.advice)
+                if not is_offer_opened_by(plan.APPLY_ALL):  # its buttons would wait for the list
+                    decision_list.show_decisions(index.advice)
         elif briefing_of(index.advice).misses:
             with plan_line.container():
                 plan.show_plan_line(index.advice)

@@ -10,6 +10,7 @@ from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row
 from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
 from screens.common.knowledge_links import record_link
 from screens.results import cure
@@ -18,6 +19,8 @@ from screens.results.decision_offers import change_texts, offer_for_plan
 from screens.results.overview.decision_list import OPEN
 from screens.streamlit_support.escape_markdown import prose
 from screens.streamlit_support.language import current_language, ui_text
+
+APPLY_ALL = "plan-apply"
 
 
 def show_plan_table(advice: Advice) -> None:
@@ -28,7 +31,8 @@ def show_plan_table(advice: Advice) -> None:
     with st.container(key="result-plan", border=True, gap="xsmall"):
         with st.container(horizontal=True, vertical_alignment="center"):
             st.markdown(f"**{prose(plan_outcome_sentence(advice, language))}**", width="stretch")
-            _show_apply_button(advice, plan, ui_text("screens.plan.apply"), "plan-apply")
+            cure.show_fields_of_assumed_figures(_worst_miss(advice))
+            _show_apply_button(advice, plan, ui_text("screens.plan.apply"), APPLY_ALL)
         head = [ui_text(f"screens.plan.column.{key}") for key in ("number", "problem", "change")]
         st.markdown(table(head, map(_cells, plan_rows(advice, language))))
 
@@ -36,7 +40,7 @@ def show_plan_table(advice: Advice) -> None:
 def show_plan_line(advice: Advice) -> None:
     """Offer the plan beneath the verdict, with the figures that could make a change needless."""
     plan = _searched_plan(advice)
-    worst = next(missed_rows_grouped_by_cure(assessment_of(advice)), ())
+    worst = _worst_miss(advice)
     if not (plan or worst):
         return
     with st.container(horizontal=True, vertical_alignment="center"):
@@ -46,7 +50,12 @@ def show_plan_line(advice: Advice) -> None:
         label = ui_text("screens.decide.ways-out")
         st.button(label, key="ways-out", on_click=st.session_state.__setitem__, args=(OPEN, True))
         if plan:
-            _show_apply_button(advice, plan, ui_text("screens.offer.review"), "cure-apply")
+            label = ui_text("screens.plan.apply" if len(plan.steps) > 1 else "screens.offer.review")
+            _show_apply_button(advice, plan, label, "cure-apply")
+
+
+def _worst_miss(advice: Advice) -> tuple[Row, ...]:
+    return next(missed_rows_grouped_by_cure(assessment_of(advice)), ())
 
 
 def _searched_plan(advice: Advice) -> Plan | None:
