@@ -21,7 +21,7 @@ def click(at, prefix):
 @pytest.mark.sweep
 @pytest.mark.parametrize(("view", "button"), [("overview", "cure-apply"), ("why", "method-remedy")])
 def test_a_method_is_applied_as_the_cure_and_undone(view, button):
-    design = stated("product: other, tolerated: {outage: 2 min}")
+    design = stated("product: other, cluster_aware: generic, tolerated: {outage: 2 min}")
     at = opened("en", design, view)
     if view == "why":
         at.button(key="method-open\nW\nhost-loss\nhost-cluster").click().run()
@@ -31,7 +31,8 @@ def test_a_method_is_applied_as_the_cure_and_undone(view, button):
 
 
 def test_a_stretched_cluster_is_offered_beside_a_refusal():
-    design = stated("product: other, disaster: {loss: 0, outage: 10 min}", other=SAN)
+    near = "links: [{between: [Main, DR], round_trip: up-to-5}]"
+    design = stated("product: other, disaster: {loss: 0, outage: 10 min}", other=SAN, more=near)
     at = opened("en", design, "overview")
     assert "Form one stretched cluster" in plain(markdown(at))
     assert click(at, "cure-apply") == []
