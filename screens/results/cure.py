@@ -32,7 +32,7 @@ from screens.common.summary_text import (
 )
 from screens.questionnaire.widgets import Style
 from screens.results.change_dialog import Offer, show_offer_button
-from screens.results.decision_offers import change_texts, offer_for_choice
+from screens.results.decision_offers import offer_for_choice, plan_rows_of
 from screens.session import selection, state
 from screens.session.design_edits import (
     Place,
@@ -58,9 +58,11 @@ def offer_step_of_plan(advice: Advice, row: Row, key: str) -> None:
             return
         numbered = listed.asked_for()
         fix = choices_of(advice, numbered.decision)[0]
-    told = [] if listed.decision.is_postponed else change_texts(advice, [listed.decision])
+    told = [] if listed.decision.is_postponed else plan_rows_of(advice, [listed.decision])
     label = (
-        told[0] if told else choice_instruction(advice, numbered.decision, fix, current_language())
+        told[0].change
+        if told
+        else choice_instruction(advice, numbered.decision, fix, current_language())
     )
     st.markdown(f"**{prose(label)}**", width="stretch")
     if not fix.is_current:

@@ -14,7 +14,7 @@ from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Decision
 from knowledge.briefing.plan.model import Plan
 from knowledge.text.search.customer_decisions import choice_note, decision_subject
-from knowledge.text.search.plan import plan_rows, relaxed_target_texts
+from knowledge.text.search.plan import PlanRow, plan_rows, relaxed_target_texts
 from screens.common.summary_text import plural_text
 from screens.results.change_dialog import Offer
 from screens.streamlit_support.escape_markdown import escaped, prose
@@ -29,7 +29,7 @@ def offer_for_plan(advice: Advice, plan: Plan) -> Offer:
         return design_with_plan(advice, subjects=subjects, new_site=ui_text("methods.new-site"))
 
     def notes() -> Iterator[str]:
-        yield _bullets(change_texts(advice, plan.steps))
+        yield _bullets(row.work for row in plan_rows_of(advice, plan.steps))
         yield from _notes_on_relaxed_targets(advice, [own.best_fix for own in plan.steps])
 
     return Offer(plural_text("screens.plan.offer", len(plan.steps)), changed, notes=notes)
@@ -56,17 +56,17 @@ def offer_for_choice(
         before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
         if needed := steps_needed_by(before, choice):
             yield f"**{plural_text('screens.plan.brings-along', len(needed))}**"
-            yield _bullets(change_texts(before, needed))
+            yield _bullets(row.work or row.change for row in plan_rows_of(before, needed))
         yield from _notes_on_relaxed_targets(before, [*(own.best_fix for own in needed), choice])
 
     return Offer(f"{escaped(subject)} – {prose(label)}", changed, notes=notes)
 
 
-def change_texts(advice: Advice, decisions: Iterable[Decision]) -> list[str]:
-    """Return what the plan recommends for some of its decisions, unescaped."""
+def plan_rows_of(advice: Advice, decisions: Iterable[Decision]) -> list[PlanRow]:
+    """Return the rows of the plan for some of its decisions."""
     ids = {own.id for own in decisions}
     rows = plan_rows(advice, current_language())
-    return [row.change for row in rows if row.numbered.decision.id in ids]
+    return [row for row in rows if row.numbered.decision.id in ids]
 
 
 def _notes_on_relaxed_targets(advice: Advice, fixes: Iterable[Choice]) -> Iterator[str]:
@@ -76,4 +76,4 @@ def _notes_on_relaxed_targets(advice: Advice, fixes: Iterable[Choice]) -> Iterat
 
 
 def _bullets(texts: Iterable[str]) -> str:
-    return "\n".join(f"- {prose(text)}" for text in texts)
+    return "\n".join(f"- {prose(text)}" for text in texts if text)

@@ -55,8 +55,7 @@ def test_a_refusal_is_lifted_by_a_click(open_page: OpenPage) -> None:
     banner, refused = widget(page, "recommendation"), "cannot run as a guest cluster"
     expect(banner).to_contain_text(refused)
     widget(page, "ways-out").get_by_role("button").click()
-    choose = phrase("screens.decide.choose", "en")
-    widget(page, "result-decisions").get_by_role("button", name=choose, exact=True).first.click()
+    widget(page, "plan-apply").get_by_role("button").click()
     confirm_offer(page)
     expect(banner).not_to_contain_text(refused)
 

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from knowledge.search.proposals.variants import recommended
+from knowledge.text.search.plan import plan_rows
 from tests.knowledge.proposals.test_smallest_cure import AS_OF, SAN, estate, misses
 from tests.support.screen_driver import design_of, markdown, opened, plain, take
 
@@ -25,7 +26,9 @@ def test_a_method_is_applied_as_the_cure_and_undone(view, button):
     at = opened("en", design, view)
     if view == "why":
         at.button(key="method-open\nW\nhost-loss\nhost-cluster").click().run()
-    assert "Change the protection of the system to “guest cluster”" in plain(markdown(at))
+    (row,) = plan_rows(at.session_state["advice"], "en")
+    assert "guest cluster" in row.change
+    assert row.change in plain(markdown(at))
     assert click(at, button) == []
     assert design_of(at.button(key="applied-undo").click().run()) == design
 

@@ -13,9 +13,6 @@ decide.ways-out: {en: Show solutions, ja: 対応案を表示}
 decide.keep-all: {en: Keep all as proposed, ja: すべて提案どおりに決定}
 decide.close: {en: Close, ja: 閉じる}
 plan.searching: {en: Working out the recommended changes, ja: 推奨する対策を検討しています}
-plan.column.number: {en: "No.", ja: "No."}
-plan.column.problem: {en: Problem, ja: 問題点}
-plan.column.change: {en: Recommended change, ja: 推奨する対策}
 plan.first-of: {en: "We recommend {count} changes. The first: {first}", ja: "推奨する対策は {count} 件です。1 件目: {first}"}
 plan.apply: {en: "Apply all…", ja: "すべて適用…"}
 plan.offer.one: {en: Apply the recommended change., ja: 推奨する対策を適用します。}

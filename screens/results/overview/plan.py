@@ -15,7 +15,7 @@ from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
 from screens.common.knowledge_links import record_link
 from screens.results import cure
 from screens.results.change_dialog import show_offer_button
-from screens.results.decision_offers import change_texts, offer_for_plan
+from screens.results.decision_offers import offer_for_plan, plan_rows_of
 from screens.results.overview.decision_list import OPEN
 from screens.streamlit_support.escape_markdown import prose
 from screens.streamlit_support.language import current_language, ui_text
@@ -33,7 +33,7 @@ def show_plan_table(advice: Advice) -> None:
             st.markdown(f"**{prose(plan_outcome_sentence(advice, language))}**", width="stretch")
             cure.show_fields_of_assumed_figures(_worst_miss(advice))
             _show_apply_button(advice, plan, ui_text("screens.plan.apply"), APPLY_ALL)
-        head = [ui_text(f"screens.plan.column.{key}") for key in ("number", "problem", "change")]
+        head = [ui_text(f"plan.column.{key}") for key in ("number", "problem", "change")]
         st.markdown(table(head, map(_cells, plan_rows(advice, language))))
 
 
@@ -64,7 +64,7 @@ def _searched_plan(advice: Advice) -> Plan | None:
 
 
 def _summary(advice: Advice, plan: Plan) -> str:
-    first = f"**{prose(change_texts(advice, plan.steps or plan.decisions)[0])}**"
+    first = f"**{prose(plan_rows_of(advice, plan.steps or plan.decisions)[0].change)}**"
     if len(plan.steps) > 1:
         return ui_text("screens.plan.first-of", count=len(plan.steps), first=first)
     return first
@@ -78,7 +78,10 @@ def _show_apply_button(advice: Advice, plan: Plan, label: str, key: str) -> None
 
 
 def _cells(row: PlanRow) -> list[str]:
-    problem = prose(row.problem)
-    if row.record:
-        problem += f" ({record_link(row.record.id, ui_text('screens.decide.source'))})"
-    return [str(row.numbered.number), problem, prose(row.change)]
+    source = ui_text("screens.decide.source")
+    problem = " ".join(
+        prose(own.text) + (f" ({record_link(own.record.id, source)})" if own.record else "")
+        for own in row.causes
+    )
+    concession = f"**{prose(row.concession)}** " if row.concession else ""
+    return [str(row.numbered.number), problem, concession + prose(row.work)]
