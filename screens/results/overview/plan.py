@@ -41,7 +41,7 @@ def show_plan_line(advice: Advice) -> None:
     """Offer the plan beneath the verdict, with the figures that could make a change needless."""
     plan = _searched_plan(advice)
     worst = _worst_miss(advice)
-    if not (plan or worst):
+    if not (worst or (plan and plan.steps)):  # what is only unknown has its own question
         return
     with st.container(horizontal=True, vertical_alignment="center"):
         if plan:
