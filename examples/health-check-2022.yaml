@@ -12,7 +12,7 @@ tiers:
 workloads:
   - {name: AD, site: Depot, product: ad-domain-controller, processors: 2, memory: 4, disk_gb: 80, deployment: multi-master, instances: 2}
   - {name: ERP DB, site: Depot, product: sql-server, processors: 8, memory: 64, disk_gb: 900, tier: Core, second_copy: {site: Colo}, wishes: {second_copy: hyper-v-replica}, sql_edition: standard}
-  - {name: ERP App, site: Depot, product: other, processors: 4, memory: 32, disk_gb: 200, tier: Core, second_copy: {site: Colo}, wishes: {second_copy: hyper-v-replica}, depends_on: [ERP DB]}
+  - {name: ERP App, site: Depot, product: other, processors: 4, memory: 32, disk_gb: 200, tier: Core, second_copy: {site: Colo}, wishes: {second_copy: hyper-v-replica}, depends_on: ERP DB}
   - {name: Warehouse, site: Depot, product: other, processors: 4, memory: 32, disk_gb: 300, tier: Core, second_copy: {site: Colo}, wishes: {second_copy: hyper-v-replica}}
   - {name: Files, site: Depot, product: file-server, processors: 4, memory: 16, disk_gb: 2500, tier: Core, second_copy: {site: Colo}, wishes: {second_copy: hyper-v-replica}}
   - {name: Reporting, site: Depot, product: other, processors: 8, memory: 64, disk_gb: 600}

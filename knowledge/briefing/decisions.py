@@ -9,6 +9,7 @@ from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.denied_parts import answers_without_parts
+from knowledge.briefing.choices.fixes import offered_fixes
 from knowledge.briefing.choices.refused_subjects import site_by_workload_refused_for_no_cluster
 from knowledge.briefing.choices.trades import SQL_EDITION, trades_of
 from knowledge.briefing.decision_kinds import Decision
@@ -69,6 +70,19 @@ def decisions_on_refused(
             if isinstance(own, kinds.Refused)
         )
     ]
+
+
+def other_ways_out(advice: Advice, kind: str, names: Sequence[str]) -> Iterator[kinds.Choice]:
+    """Yield the ways out of a refusal that the plan settles in passing, without that step."""
+    for step in decisions_on_refused(advice, kind, names) if is_small_design(advice) else ():
+        for own in step.settles:
+            if isinstance(own, kinds.Refused) and not set(own.names).isdisjoint(names):
+                taken = step.best_fix.changed_answers.keys()
+                yield from (
+                    fix
+                    for fix in offered_fixes(advice, own)
+                    if taken.isdisjoint(fix.changed_answers)
+                )
 
 
 def is_refusal_postponed(advice: Advice, kind: str, name: str) -> bool:

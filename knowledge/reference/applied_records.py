@@ -47,9 +47,11 @@ def non_rule_use_by_record() -> Mapping[str, str]:
     """Return what applies each record outside rules, such as a calculation or the variants."""
     cited = [record for pattern in design_patterns() for record in pattern.cited_record_ids]
     cited += sorted(_record_ids_in_source_files((_ROOT / "knowledge/search").rglob("*.py")))
+    of_plan = _record_ids_in_source_files((_ROOT / "knowledge/briefing/plan").glob("*.py"))
     trades = trades_by_topic().values()
     return {
         **{own.record: RECOMMENDATIONS for trade in trades for own in trade.recommendations},
+        **dict.fromkeys(sorted(of_plan), RECOMMENDATIONS),
         **dict.fromkeys(cited, VARIANTS),
         **dict.fromkeys((*records_used_by_calculations(), _ROLLBACK), CALCULATION),
         **dict.fromkeys(BUILD_ORDER, BUILD_PLAN),

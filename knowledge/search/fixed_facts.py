@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from facts.design import Design
+from facts.design import Design, Entity
 from facts.planned.values import Owner, with_planned_values_added
 from facts.question_bank import by_id
 from knowledge.advice import Advice
@@ -51,6 +51,15 @@ def _round_trip_needed(cluster: Cluster) -> str:
     return _CAMPUS if cluster.is_campus_cluster else _NEAR
 
 
+def _round_trip_asked_for(site: Entity) -> str:
+    """Return what the user's own storage over two locations relies on, even if it is refused."""
+    if site.answers.get("witness.two_places") != "yes":
+        return ""
+    if site.answers.get("places.replication") in ("array", "storage-replica"):
+        return _NEAR
+    return _CAMPUS if site.answers.get("shared_storage.s2d") == "yes" else ""
+
+
 def _facts_of_stretched_clusters(before: Advice, after: Advice) -> Iterator[Change]:
     old, new = blueprint_of(before), blueprint_of(after)
     for cluster in new.clusters.values():
@@ -60,6 +69,7 @@ def _facts_of_stretched_clusters(before: Advice, after: Advice) -> Iterator[Chan
         known = {before.design.site(cluster.site).answers.get(point.question)}
         if not is_stated_as_unavailable(answer_at(before, point)):
             known.update(map(_round_trip_needed, old.clusters_at(cluster.site)))
+            known.add(_round_trip_asked_for(before.design.site(cluster.site)))
         known.update(
             before.design.link(cluster.site, joined).answers.get("round_trip")
             for joined in old.sites.keys() - new.sites.keys()

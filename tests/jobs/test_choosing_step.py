@@ -196,7 +196,7 @@ def test_each_way_out_leads_to_a_design_that_is_met(stem):
 def test_a_single_path_to_the_storage_is_one_decision_that_offers_mpio():
     design = load(REFUSALS / "iscsi-without-mpio.yaml")
     topics = [own.decision.topic for own in open_decisions(assess(design).advice)]
-    assert topics == ["site-loss", "single-switch"]
+    assert topics == ["single-switch", "site-loss"]
     answers = taken(design, "single-switch", "two-paths").sites[0].answers
     assert answers["networks.iscsi-host.redundancy"] == "mpio"
 

@@ -21,9 +21,11 @@ from knowledge.briefing.choices.needed_steps import advice_after_fixes, steps_ne
 from knowledge.briefing.decision_kinds import Choice, Remedy
 from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, is_survived, remaining_risks
+from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.standing import Standing
+from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.estate.assessment.ordering.item import Item
@@ -131,17 +133,27 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         after=after,
         standing=None if now.overall_status is was.overall_status else now.overall_status,
         changes_order=old_order != new_order,
-        added=tuple(_items_beyond(new_order, old_order)),
-        saved=tuple(_items_beyond(old_order, new_order)),
+        added=tuple(items_beyond(new_order, old_order)),
+        saved=tuple(items_beyond(old_order, new_order)),
         recoveries=tuple(_changed_recoveries(before, after)),
         removed_risks=tuple(own for own in _risks_beyond(before, after) if is_survived(after, own))
         if was.assessment.status is now.assessment.status
         else (),
-        new_risks=_risks_beyond(after, before),
+        new_risks=tuple(
+            own for own in _risks_beyond(after, before) if not _was_only_hidden(own, before, after)
+        ),
         exchanged=tuple(_exchanged_items(new_order, old_order)),
         rebuilt_sites=tuple(sites_with_other_platform(before, after)),
         cost_percent=_cost_change_percent(new_order, old_order, before.design.prices),
     )
+
+
+def _was_only_hidden(risk: RemainingRisk, before: Advice, after: Advice) -> bool:
+    """Tell whether a single point was there before, but a host failure stopped the VMs anyway."""
+    rows = briefing_of(before).assessment.rows
+    lacked_room = any(row.reason == Cause.NO_ROOM for row in rows)
+    is_same_platform = set(risk.affected_names).isdisjoint(sites_with_other_platform(before, after))
+    return isinstance(risk.cause, SinglePoint) and lacked_room and is_same_platform
 
 
 def _cost_change_percent(
@@ -169,7 +181,7 @@ def _exchanged_items(order: Sequence[Item], earlier: Sequence[Item]) -> Iterator
             yield item
 
 
-def _items_beyond(order: Sequence[Item], other: Sequence[Item]) -> Iterator[Item]:
+def items_beyond(order: Sequence[Item], other: Sequence[Item]) -> Iterator[Item]:
     """Yield an item for each kind of which ``order`` has more, with the difference as its count."""
     others = _items_by_kind(other)
     for key, items in _items_by_kind(order).items():

@@ -20,7 +20,7 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
-from knowledge.search.change_builders import Changes
+from knowledge.search.change_builders import Changes, link_change, site_change
 from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import (
@@ -50,6 +50,8 @@ _MAX_LIFTS, _MAX_STEPS = 2, 3
 """The most further ways to make one option possible, and trials that complete a way."""
 _RELEASES = ("host_release", "guest_system", "product_release")
 LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
+_OTHER_DOMAIN = ("needs-one-domain", "needs-domain-independent-group")
+_OLDER_HOSTS = "replica-on-an-older-release"
 _Edits = tuple[Edit, ...]
 
 
@@ -67,6 +69,7 @@ def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]
         _declared_ways(advice, decision),
         _second_standalone_hosts(advice, decision),
         _more_ports(advice, decision),
+        _recovery_sites_made_alike(advice, decision),
         _asynchronous_mirrors(advice, decision),
     )
     return [Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits]
@@ -120,6 +123,25 @@ def _asynchronous_mirrors(advice: Advice, decision: Refused | Missed) -> Iterato
         if cluster.round_trip == "more" and not cluster.storage.is_replicated_asynchronously
         if (method := cluster.storage.replication_method) in ("array", "storage-replica")
     )
+
+
+def _recovery_sites_made_alike(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield the main site's domain or release for each recovery site whose own is the fault."""
+    blueprint, changes = blueprint_of(advice), Changes()
+    for row in decision.rows_to_cure:
+        workload = blueprint.workloads.get(row.workload)
+        if not (
+            workload and workload.copy and (link := blueprint.link_used_by_copy(workload.copy))
+        ):
+            continue
+        if row.reason in _OTHER_DOMAIN:
+            changes |= link_change(link, "trust", "same-domain")
+        elif row.reason == _OLDER_HOSTS:
+            release = blueprint.clusters[workload.cluster].host.release
+            changes |= site_change(
+                blueprint.clusters[workload.copy.target], "host_release", release
+            )
+    yield tuple(changes.items())
 
 
 def _more_ports(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:

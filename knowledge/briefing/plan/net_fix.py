@@ -10,12 +10,15 @@ from typing import NamedTuple
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import Advice, Noted
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.outcomes import items_beyond
 from knowledge.briefing.decision_kinds import Choice
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Cluster, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.comparison.protection import method_key
+from knowledge.search.comparison.protection import Loss, lost_protection, method_key
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
@@ -42,7 +45,7 @@ class NetFix:
     def __init__(self, advice: Advice, fix: Choice, final: Advice | None = None) -> None:
         self.fix, self._changed = fix, fix.changed_answers
         self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
-        self._final = final or self.after
+        self._first, self._final = (advice, final) if final else (self.before, self.after)
         self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
 
     @cached_property
@@ -94,6 +97,7 @@ class NetFix:
             now
             for name, now in self.new.clusters.items()
             if (was := self.old.clusters.get(name))
+            if blueprint_of(self._final).clusters.get(name, now).storage.kind == now.storage.kind
             if was.clustered != now.clustered
             or (was.storage.kind != now.storage.kind if now.clustered else was.hosts != now.hosts)
         ]
@@ -122,7 +126,9 @@ class NetFix:
                     and method == chosen_method(now, Event.SITE)
                 )
                 last = blueprint_of(self._final).workloads.get(name, now)
+                first = blueprint_of(self._first).workloads.get(name)
                 is_other &= chosen_method(last, event) == method
+                is_other &= not first or method_key(first, event) != method_key(last, event)
                 if method and ((event, name) in asked or (is_other and not is_implied)):
                     yield event, now
 
@@ -148,11 +154,29 @@ class NetFix:
     @cached_property
     def added_guest_clusters(self) -> list[str]:
         """The systems that get a guest cluster on a host cluster, which we discourage."""
-        was, now = (
+        was, now, last = (
             {own.name for own in firm_warnings(advice) if own.id == _TWO_LAYERS}
-            for advice in (self.before, self.after)
+            for advice in (self.before, self.after, self._final)
         )
-        return sorted(now - was)
+        return sorted((now & last) - was)
+
+    @property
+    def losses(self) -> list[Loss]:
+        """The protection that systems have today, and lose for good by this fix."""
+        own = lost_protection(self.before, self.after)
+        lasting = lost_protection(self._first, self._final) if own else ()
+        keys = {(loss.was.name, loss.event) for loss in lasting}
+        return [loss for loss in own if (loss.was.name, loss.event) in keys]
+
+    @property
+    def added_items(self) -> list[Item]:
+        """What the fix adds to the order and the final design still has, unless it only resizes."""
+        if len(self.figures) == len(self.answers) and not (self.methods or self.platforms):
+            return []
+        before, after, final = (
+            assessment_of(own).order_items for own in (self.before, self.after, self._final)
+        )
+        return [*items_beyond([*items_beyond(after, before)], [*items_beyond(after, final)])]
 
     @property
     def outage_without_guest_clusters(self) -> float | None:

@@ -47,8 +47,6 @@ def cure_or_hint_text(
     row: Row,
     language: str,
     naming: Naming | None = None,
-    *,
-    with_side_effects: bool = True,
 ) -> str:
     """Return what to change so that a missed row is met, or a hint if no cure is known.
 
@@ -57,9 +55,7 @@ def cure_or_hint_text(
     a proposal of their own.
     """
     if cure := cure_for_row(advice, row):
-        return _full_cure_text(
-            advice, row, cure, language, naming, with_side_effects=with_side_effects
-        )
+        return _full_cure_text(advice, row, cure, language, naming)
     return hint_for_row(advice, row, language)
 
 
@@ -75,15 +71,12 @@ def _full_cure_text(
     cure: Cure,
     language: str,
     naming: Naming | None,
-    *,
-    with_side_effects: bool,
 ) -> str:
     texts = [*_daily_change_advice(row, language)]
     texts.append(_cure_text_with_result(advice, row, cure, language, naming))
     if cure.relaxes:
         texts += barred_join_sentences(advice.design, row, language, naming)
-    if with_side_effects:
-        texts += side_effect_sentences(advice, row, cure, language, naming)
+    texts += side_effect_sentences(advice, row, cure, language, naming)
     names = (noted_name(noted, language) for noted in cure.drawbacks)
     if risks := join_phrases_for_table_cell(names, language):
         texts.append(phrase("assessment.cure.drawbacks", language, what=risks))
@@ -127,23 +120,6 @@ def _cure_text_with_result(
         texts.append(phrase(f"assessment.cure.reaches.{key}", language, time=time))
     if cure.relaxes:
         texts.append(phrase("assessment.cure.relax", language, changes=limit))
-    return join_sentences(texts, language)
-
-
-def cure_text_without_effects(
-    advice: Advice, row: Row, cure: Cure, language: str, naming: Naming
-) -> str:
-    """Return what a cure changes, without the resulting outage, loss or drawbacks."""
-    texts = list(narrowing_warnings(cure.narrowed_sites, language))
-    if cure.reaches or not cure.relaxes:
-        texts.append(_cure_instruction_sentence(advice, cure, row.workload, language, naming))
-    if cure.one_cluster:
-        texts.append(join_sites_prerequisites_sentence(cure.one_cluster, language))
-    if cure.method:
-        texts += _remarks_on_method(cure.method.row, language)
-    if cure.relaxes:
-        texts.append(phrase("change.relax", language, changes=_relaxed_limits_text(cure, language)))
-        texts += barred_join_sentences(advice.design, row, language, naming)
     return join_sentences(texts, language)
 
 

@@ -14,7 +14,6 @@ from knowledge.briefing.plan.net_fix import NetFix, NewFigure
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point
-from knowledge.search.comparison.protection import lost_protection
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import (
     first_existing_phrase,
@@ -124,7 +123,7 @@ class FixWriter:
     def _loss_sentences(self) -> Iterator[str]:
         net, language = self.net, self.language
         lost: dict[str, list[str]] = {}
-        for losses in group_protection_losses(lost_protection(net.before, net.after)):
+        for losses in group_protection_losses(net.losses):
             first, names = losses[0], (loss.was.name for loss in losses)
             whom = display_name_for_subjects(net.old, names, language, start=True)
             if first.changes_method:

@@ -50,9 +50,9 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
     return phrase("deciding.order.cost", language, items=items, percent=change)
 
 
-def main_additions_text(effect: ChoiceEffect, language: str) -> str:
+def main_additions_text(added: list[Item], language: str) -> str:
     """List the main items that a fix adds. Its own words already name the upgrades."""
-    items = main_items_summed_by_kind(effect.added)
+    items = main_items_summed_by_kind(added)
     main = (
         item
         for item in items

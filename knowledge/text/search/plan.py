@@ -9,7 +9,6 @@ from knowledge.advice import Advice
 from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.outcomes import effect_between
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Unanswered
 from knowledge.briefing.outcomes.misses import is_memory_check_skipped
 from knowledge.briefing.plan.net_fix import NetFix
@@ -79,9 +78,7 @@ def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
     words = FixWriter(net, language)
     concession = join_sentences(words.concessions(), language)
     work = join_sentences(words.actions(), language)
-    is_only_resized = len(net.figures) == len(net.answers) and not (net.methods or net.platforms)
-    effect = None if is_only_resized else effect_between(net.before, net.after)
-    if added := effect and main_additions_text(effect, language):
+    if added := main_additions_text(net.added_items, language):
         alone = phrase("deciding.order.labelled", language, order=added)
         work = insert_before_final_full_stop(work, f"({added})") if work else alone
     work = join_sentences([work, *words.caveats(with_risks=True)], language)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from knowledge.briefing.answers.row_decisions import recommended_fix_for_row
+from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.search.methods.rows import Method
 from knowledge.search.methods.table import MethodTable
 from knowledge.search.methods.unblocking import (
@@ -16,7 +18,7 @@ from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.assessment import Naming
 from knowledge.text.estate.cures import (
     answer_subject_name,
-    cure_or_hint_text,
+    hint_for_row,
     instructions_for_changed_answers,
 )
 from knowledge.text.estate.method_names import method_label
@@ -30,6 +32,7 @@ from knowledge.text.explanation import (
     option_label,
     product_release_name,
 )
+from knowledge.text.plan.fixes import FixWriter
 from knowledge.text.search.method_reasons import why_method_is_discouraged
 from knowledge.text.sentences import capitalise_first_letter, comma_list, join_sentences
 
@@ -44,11 +47,13 @@ def method_way_out_or_alternative_text(
 ) -> str:
     """Return what would make a method possible, or else what works instead; empty if nothing does.
 
-    For a chosen method that misses a requirement, return the cure. With ``brief``, a method that is
+    For a chosen method that misses a requirement, return its fix. With ``brief``, a method that is
     only too weak does not refer to the chosen method.
     """
     if miss := table.worst_miss_of_chosen(row):
-        return cure_or_hint_text(table.advice, miss, language, naming)
+        if fix := recommended_fix_for_row(table.advice, miss):
+            return FixWriter(NetFix(table.advice, fix), language).label(with_risks=False)
+        return hint_for_row(table.advice, miss, language)
     remedy = remedy_for_method(table, row)
     if remedy.one_cluster:
         action = capitalise_first_letter(join_sites_instruction(remedy.one_cluster, language))

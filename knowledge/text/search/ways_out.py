@@ -6,7 +6,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Decision
-from knowledge.briefing.decisions import decisions_on_refused
+from knowledge.briefing.decisions import decisions_on_refused, other_ways_out
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.search.trials import is_small_design
 from knowledge.text.catalogue import phrase
@@ -39,7 +39,15 @@ def ways_out_text(advice: Advice, refusal: Refusal, language: str) -> str:
         for choice in choices_of(advice, decision)
         if not choice.is_current
     )
-    return join_sentences(dict.fromkeys(texts), language)
+    others = (
+        phrase(
+            "refusals.other-way",
+            language,
+            said=FixWriter(NetFix(advice, fix), language).label(with_risks=True),
+        )
+        for fix in other_ways_out(advice, refusal.subject, refusal.names)
+    )
+    return join_sentences(dict.fromkeys((*texts, *others)), language)
 
 
 def _with_needed_steps(advice: Advice, decision: Decision, fix: Choice, language: str) -> str:

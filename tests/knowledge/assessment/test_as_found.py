@@ -37,7 +37,7 @@ def test_what_the_collector_saw_decides():
     }
     assert result.assessment.blueprint.workloads["SQL01 + SQL02"].group.kind == "fci"
     text = report(result, "en")
-    assert "Make it a clustered role" in text
+    assert "Make ERP01 a clustered role" in text
     assert "This witness is recommended; the existing one is not specified." in text
 
 

@@ -7,16 +7,16 @@ from facts.design_file import write
 from facts.planned.values import answers_of_today, planned_values_by_question
 from facts.sections.prices import Kind
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import Ownership, PartKind
-from knowledge.text.estate.cures import cure_or_hint_text
 from knowledge.text.estate.order import item_description
 from knowledge.text.estate.planned_changes import from_to_text
 from knowledge.text.estate.verdict import design_status_text
-from knowledge.text.search.customer_decisions import customer_decision_texts
+from knowledge.text.search.customer_decisions import choice_instruction, customer_decision_texts
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.ways_out import ways_out_text
 from tests.support import rationale
@@ -317,10 +317,13 @@ workloads:
 
 def test_a_second_building_is_offered_as_a_concession_where_nothing_else_is_fast_enough():
     advice = advice_on(ONE_SITE % "10 min")
-    ((remedy,),) = remedies_by_decision(advice)
-    assert (remedy.cure.is_concession, remedy.cure.narrowed_sites) == (True, ("A",))
-    assert "only for the loss of one building" in cure_or_hint_text(advice, remedy.rows[0], "en")
-    assert "建物 1 棟の被災に限る" in cure_or_hint_text(advice, remedy.rows[0], "ja")
+    (decision,) = plan_of(advice).decisions
+    looser_limit, building = decision.fixes
+    assert (looser_limit.cures[0].relaxes, building.cures[0].narrowed_sites) == (True, ("A",))
+    label = choice_instruction(advice, decision, building, "en")
+    assert label.startswith("If ")
+    assert "only for the loss of one building" in label
+    assert "建物 1 棟の被災に限る" in choice_instruction(advice, decision, building, "ja")
 
 
 @pytest.mark.sweep

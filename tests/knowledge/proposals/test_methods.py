@@ -262,9 +262,8 @@ def test_a_guest_cluster_on_2008_r2_with_fibre_channel_is_told_that_it_takes_isc
     )
     refusal = next(refusal for refusal in worded_refusals(advice, "en") if refusal.names == ("W",))
     assert "only over iSCSI" in refusal.because
-    upgraded, as_it_is = ways_out_text(advice, refusal, "en").split(" Alternative: ")
-    assert "on the hosts of Main" in upgraded
-    assert as_it_is == "Connect the guests of W to an iSCSI target."
+    assert "on the hosts of Main" in ways_out_text(advice, refusal, "en")
+    assert "Connect the guests of W to an iSCSI target." in ways_out_text(advice, refusal, "en")
     assert "Storage Spaces Direct" not in refusal.because + ways_out_text(advice, refusal, "en")
 
 
