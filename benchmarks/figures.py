@@ -34,7 +34,7 @@ SECTIONS = (
         "Commands",
         "Processor time of the whole process, start included. The reference design is "
         "`examples/reference-design-2022.yaml`. *Distinct* workloads all differ in their answers.",
-        ("commands", "propose", "methods", "large-inputs", "branches"),
+        ("commands", "plans", "propose", "methods", "large-inputs", "branches"),
     ),
     Section(
         "In the browser",

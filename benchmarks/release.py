@@ -51,7 +51,7 @@ make = {
 Path(file).write_text(write(make(int(size))), encoding="utf-8")
 """
 # The peak that getrusage tells is at least the parent's, which would flatter the growth.
-_WITH_PEAK_OF_MEMORY = """
+WITH_PEAK_OF_MEMORY = """
 from pathlib import Path
 from cli.main import program
 assert program() in (0, 1)
@@ -113,7 +113,7 @@ def figures() -> Iterator[Figure]:
 def proposal_figures(effort: Effort) -> Iterator[Figure]:
     """A very large open estate with a distant recovery site, and one of a tenth of its size."""
     many, few = (50, 5) if effort.trial else (15_000, 1500)
-    propose = [sys.executable, "-c", _WITH_PEAK_OF_MEMORY, "propose"]
+    propose = [sys.executable, "-c", WITH_PEAK_OF_MEMORY, "propose"]
     with released_code() as released:
         large, small = ([*propose, str(_design_file(released, "open", n))] for n in (many, few))
         rounds = [in_turns((large, ROOT), (small, ROOT)) for _ in range(effort.rounds or ROUNDS)]

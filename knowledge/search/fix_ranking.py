@@ -42,6 +42,7 @@ _BEYOND_THE_ORDER = (
     "round_trip",
     "places.round_trip",
 )
+_DEPRECATED_STORAGE = "spaces-on-shared-sas"
 _ENDING_SUPPORT = frozenset(
     f"{what}-{when}-of-support"
     for what in ("new-hosts", "hosts", "guest", "product")
@@ -74,6 +75,9 @@ def flaws_of(advice: Advice) -> Flaws:
         for decision in advice.decisions
         for option in decision.options
         if option.id == decision.chosen and option.high is Verdict.DISCOURAGED
+    }
+    discouraged |= {
+        (own.subject, own.name) for own in firm_warnings(advice) if own.id == _DEPRECATED_STORAGE
     }
     return Flaws(
         missed=len({requirement_key(row) for row in rows if row.status.is_not_met_or_at_risk}),

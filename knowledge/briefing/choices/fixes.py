@@ -20,6 +20,7 @@ from knowledge.briefing.choices.ways_out import (
     works_as_it_is,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
+from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.cures import (
     cures_copying_controllers,
     cures_for_row,
@@ -116,6 +117,9 @@ def _second_options(
     yield from (own for own in alike if is_known_to_cost_less(own, best, clearly=True))
     if best.is_concession:
         yield from (own for own in others if own.presumes)
+        if all(map(is_recovery_target, best.trial.difference.answers)):
+            # The closest figure takes no work, so a looser one is of use only if it saves money.
+            others = [own for own in others if is_known_to_cost_less(own, best)]
     elif isinstance(decision, Missed):
         yield from (own for own in others if own.is_concession and not own.presumes)
     yield from others
