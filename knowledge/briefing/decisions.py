@@ -113,7 +113,10 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
     later = [*trades_of(after)] if after else []
     for decision in decisions_besides_misses(advice):
         if not isinstance(decision, kinds.Trade):
-            yield decision
+            if decision.id in advice.design.own_words.replies or not (
+                after and _is_moot_question(decision, after)
+            ):
+                yield decision
             continue
         twin = next((own for own in later if _is_same_trade(own, decision)), None)
         is_moot = (
@@ -124,6 +127,14 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
                 decision,
                 after_plan=(after, twin or replace(decision, choices=())) if after else None,
             )
+
+
+def _is_moot_question(decision: Decision, after: Advice) -> bool:
+    """Tell whether a missing answer is no longer needed after the plan."""
+    if not isinstance(decision, kinds.Unanswered):
+        return False
+    later = _decisions_on_missing_answers(after, ())
+    return all(own.keys[0].question != decision.keys[0].question for own in later)
 
 
 def _arises_with_proposals(advice: Advice, trade: kinds.Trade) -> bool:
@@ -198,7 +209,7 @@ def _decisions_on_conditions(advice: Advice) -> Iterator[kinds.Conditional]:
 
 def _decisions_on_missing_answers(
     advice: Advice, conditions: Sequence[kinds.Conditional]
-) -> Iterator[Decision]:
+) -> Iterator[kinds.Unanswered]:
     """Yield a decision for each question that keeps the design or its verdict open."""
     keys = [AnswerKey(point.entity, point.name, point.question) for point in advice.open_questions]
     for row in assessment_of(advice).rows:

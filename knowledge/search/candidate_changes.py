@@ -335,6 +335,8 @@ def _changes_to_workload_protection(
     if row.measure is Measure.RPO and row.achieved and workload.product == CONTROLLER:
         yield workload_change(name, CHANGE_NOTIFICATION, "yes")
     if row.measure is Measure.RPO and copy and copy.kind == HYPER_V_REPLICA:
+        if (copy.interval_s or 0) > 5 * _MINUTE_S:
+            yield workload_change(name, "wishes.replica_interval", "5-minutes")
         yield workload_change(name, "wishes.replica_interval", "30-seconds")
     if row.measure is Measure.RPO and row.required and copy and copy.kind_entry.interval_question:
         yield workload_change(name, copy.kind_entry.interval_question, max(1, row.required // 2))
@@ -352,16 +354,17 @@ def _changes_to_workload_protection(
     elif row.event is Event.MAINTENANCE:
         yield workload_change(name, "survive.maintenance", "yes")
     yield from _changes_for_redundant_vms(workload, row)
-    yield from _changes_to_sql_enterprise(workload, row)
+    yield from _changes_to_higher_sql_edition(workload, row)
 
 
-def _changes_to_sql_enterprise(workload: Workload, row: Row) -> Iterator[Changes]:
-    """Yield the change to SQL Server Enterprise, alone and with an availability group.
-
-    That edition has more ways to recover.
-    """
-    if workload.product == "sql-server" and workload.edition != ENTERPRISE:
-        edition = workload_change(workload.name, "sql_edition", ENTERPRISE)
+def _changes_to_higher_sql_edition(workload: Workload, row: Row) -> Iterator[Changes]:
+    """Yield each edition with more ways to recover, alone and with an availability group."""
+    if workload.product != "sql-server" or workload.edition == ENTERPRISE:
+        return
+    for name in (
+        ("standard", ENTERPRISE) if workload.edition in ("express", "web") else [ENTERPRISE]
+    ):
+        edition = workload_change(workload.name, "sql_edition", name)
         yield edition
         if workload.deployment != "ag" and row.measure is not Measure.SURVIVAL:
             yield edition | workload_change(workload.name, "deployment", "ag")

@@ -500,6 +500,7 @@ hint.isolation: {en: "Run all its dependencies at the site, including indirect o
 hint.site-loss: {en: "Provide a second site with capacity for replicas of the system and its dependencies.", ja: 別のサイトを用意し、このシステムと依存先のレプリカを置ける容量を確保する。}
 hint.other: {en: "Provide redundancy and capacity for this case, or drop the requirement.", ja: この事象に備えた冗長構成と容量を用意するか、要件を見直す。}
 others: {en: "Other requirements unmet or in doubt: {count}.", ja: "このほかに、未達または要確認の要件が {count} 件ある。"}
+proviso.planned.many: {en: "the planned work", ja: "計画した変更の実施"}
 proviso.planned: {en: "planned work ({changes})", ja: "計画した変更 ({changes}) の実施"}
 proviso.second-array: {en: "a second storage system", ja: "2 台目のストレージ装置の購入"}
 proviso.mirror: {en: "the vendor's confirmation of the mirror", ja: "筐体間ミラーについてのベンダーの確認"}

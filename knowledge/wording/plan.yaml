@@ -14,6 +14,9 @@ recovery: {en: "{way}, {outage} / {loss}", ja: "{way}、{outage} / {loss}"}
 recovery.lost: {en: "{way}, all data is lost", ja: "{way}、全データを喪失"}
 note: {en: "Figures are the worst-case downtime / data loss. Their targets are the recovery time objective (RTO) and recovery point objective (RPO).", ja: "値は、最悪の場合の停止時間 / データ損失の見込み。RTO は目標復旧時間、RPO は目標復旧時点。"}
 new-target: {en: "(new target: {what})", ja: "(変更後の目標: {what})"}
+net-order: {en: "Together they change it as follows: {order}.", ja: "すべて実施した場合の調達品の増減: {order}。"}
+remains: {en: "This remains after the changes above.", ja: "上記の対策後も、次の問題が残る。"}
+takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を補う。"}
 not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
 alternatives: {en: "Section {number} has the alternatives.", ja: "代替案は{number}節に示す。"}
 needs.one: {en: "With change {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}

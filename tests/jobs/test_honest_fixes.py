@@ -129,3 +129,44 @@ def test_an_rpo_of_zero_goes_to_the_worst_case_of_the_best_method(product, secon
         "met",
         copy,
     )
+
+
+def told_changes(design):
+    steps = plan_of(assess(design).advice).steps
+    return [
+        {at.question: value for at, value in own.best_fix.changed_answers.items()} for own in steps
+    ]
+
+
+def test_a_shortage_does_not_make_a_host_the_fix_for_a_missing_witness():
+    design = faulty(
+        "stateful-vm-in-a-hurry",
+        (
+            "host_count: 3, host_memory: 256",
+            "host_count: 2, host_installed_memory: 128, wishes: {witness: nothing}",
+        ),
+        ("instances: 1", "instances: 4"),
+        ("2 min", "15 min"),
+    )
+    assert told_changes(design) == [{"wishes.witness": "disk"}, {"host_installed_memory": 192}]
+
+
+@pytest.mark.sweep
+def test_express_gets_the_smallest_edition_that_has_an_availability_group():
+    design = faulty(
+        "stateful-vm-in-a-hurry",
+        ("other, instances: 1, cluster_aware: no", "sql-server, sql_edition: express"),
+    )
+    assert after_plan(design).advice.design.workload("MES").answers["sql_edition"] == "standard"
+
+
+@pytest.mark.sweep
+def test_a_replica_is_sent_no_more_often_than_its_rpo_needs():
+    design = faulty(
+        "files-without-loss",
+        (
+            "loss: 0}",
+            "loss: 15 min}, wishes: {replica_interval: 15-minutes, second_copy: hyper-v-replica}",
+        ),
+    )
+    assert told_changes(design) == [{"wishes.replica_interval": "5-minutes"}]

@@ -4,6 +4,7 @@ import gc
 import random
 import weakref
 from collections import Counter
+from pathlib import Path
 
 import pytest
 
@@ -18,6 +19,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.changes import changes_at_site
 from knowledge.search.trial_judge import judge_of
 from knowledge.search.trials import advice_after
+from knowledge.text.search.plan import plan_rows
 from tests.support.plans import EXAMPLES, HEALTH_CHECK, advice_on_faulty, faulty, reopened
 
 
@@ -175,3 +177,16 @@ def test_the_judge_remembers_equal_trials_but_not_all_of_them():
         trial(gb)
     gc.collect()
     assert first() is None
+
+
+@pytest.mark.sweep
+def test_the_rows_name_each_cause_and_nothing_that_a_later_step_undoes():
+    (joined,) = (
+        row for row in plan_rows(advice_on_faulty("near-sites"), "en") if "stretched" in row.change
+    )
+    assert "has 5 Mbps" in joined.problem
+    advice = assess(load(Path(__file__).parent / "designs" / "target-out-of-reach.yaml")).advice
+    assert (
+        assessment_of(plan_of(advice).after).blueprint.workloads["Files"].guest_layer == "nothing"
+    )
+    assert not [row for row in plan_rows(advice, "en") if "guest cluster" in row.change]

@@ -14,7 +14,7 @@ from documents.writing.outline import Section
 from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.text.estate.refusal_grounds import SourcedText
-from knowledge.text.search.plan import plan_rows
+from knowledge.text.search.plan import plan_rows, replaced_order_sentence
 
 
 def recommended_changes_table(context: Context) -> Iterator[str]:
@@ -35,6 +35,7 @@ def recommended_changes_table(context: Context) -> Iterator[str]:
     head = context.column_headings("number", "problem", "change", area="plan")
     yield from titled_table(context, "plan.title", head, rows)
     notes = [context.text("plan.not-ordered")] if plan.steps else []
+    notes.append(escape(replaced_order_sentence(context.advice, context.language)))
     if decisions_as_signed(context) is None:
         notes.append(context.text("plan.alternatives", number=context.section_number(SECTION.key)))
     yield context.join_sentences(notes)

@@ -7,12 +7,18 @@ from enum import IntEnum
 from math import log1p
 from typing import NamedTuple
 
+from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.changes import answer_at
 from knowledge.search.comparison.protection import lost_protection, sites_giving_up_cluster
+from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.fix_ranking import flaws_of, order_cost, unweighed_purchases
 from knowledge.search.proposals.as_built import have_same_blueprint
+from knowledge.search.trials import MISSED
+from knowledge.search.weakening import requirement_key
 
 _LAYERS = ("wishes.guest_layer", "wishes.host_layer", "wishes.second_copy")
 _UNPROTECTED = {("deployment", "standalone"), *((layer, "nothing") for layer in _LAYERS)}
@@ -68,7 +74,7 @@ def _rank_of(fix: Choice) -> _Rank:
             ),
             3,
         ),
-        missed_unproven_and_ending=(flaws.missed, flaws.unproven, flaws.ending_releases),
+        missed_unproven_and_ending=(_count_misses_left(fix), flaws.unproven, flaws.ending_releases),
         drops_specified_protection=any(
             (at.question, own) in _UNPROTECTED for at, own in fix.changes
         ),
@@ -76,6 +82,30 @@ def _rank_of(fix: Choice) -> _Rank:
         discouraged=flaws.discouraged,
         departure=_departure_of(fix),
     )
+
+
+def _count_misses_left(fix: Choice) -> int:
+    """Count the misses after a fix. A shortage has its own step, so it favours no other fix."""
+    rows = (row for row in assessment_of(fix.trial.before).rows if is_shortage(row))
+    is_for_shortage = not fix.trial.settled.isdisjoint(map(problem_key, rows))
+    missed = (row for row in assessment_of(fix.trial.after).rows if row.status in MISSED)
+    return len({requirement_key(row) for row in missed if is_for_shortage or not is_shortage(row)})
+
+
+def _wins_tie(fix: Choice, other: Choice) -> bool:
+    if is_known_to_cost_less(other, fix):
+        return False
+    own, others = ({noted.id for noted in firm_warnings(one.trial.after)} for one in (fix, other))
+    return is_known_to_cost_less(fix, other) or (
+        own < others and _have_comparable_costs(fix, other)
+    )
+
+
+def _have_comparable_costs(fix: Choice, other: Choice) -> bool:
+    own, others = (
+        unweighed_purchases(one.trial.after, one.changed_answers) for one in (fix, other)
+    )
+    return own == others
 
 
 def _departure_of(fix: Choice) -> Departure:
@@ -100,7 +130,7 @@ def best_fix_first(fixes: Sequence[Choice]) -> list[Choice]:
         beaten = (
             place
             for place, (other_rank, other) in enumerate(ranked)
-            if rank < other_rank or (rank == other_rank and is_known_to_cost_less(fix, other))
+            if rank < other_rank or (rank == other_rank and _wins_tie(fix, other))
         )
         ranked.insert(next(beaten, len(ranked)), (rank, fix))
     return [

@@ -10,13 +10,21 @@ from typing import NamedTuple
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.net_fix import AZURE, NetFix
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
-from knowledge.reasoning.explain.grounds import Ground, first_refusal_cause_by_subject
+from knowledge.reasoning.explain.grounds import (
+    Ground,
+    first_cause_of_obstacle,
+    first_refusal_cause_by_subject,
+)
+from knowledge.reasoning.explain.obstacles import obstacles_to_design
+from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.methods.designs import chosen_method
 
 
@@ -82,14 +90,34 @@ def time_beyond_target(row: Row) -> float:
 
 
 def grounds_of(advice: Advice, refusal: Refused) -> dict[Ground, list[str]]:
-    """Return the subjects of a refusal by their first cause."""
+    """Return the subjects of a refusal by their first cause, and by each critical finding."""
     kind = "site" if refusal.sites else "workload"
     grounds = {
         name: ground
         for state in (advice, refusal.raised_in or advice)
         for (name, _), ground in first_refusal_cause_by_subject(state, kind).items()
     }
-    return group_by_key((grounds[name], name) for name in refusal.names if name in grounds)
+    pairs = [(grounds[name], name) for name in refusal.names if name in grounds]
+    state = refusal.raised_in or advice
+    findings = (
+        own for own in obstacles_to_design(state) if refusal.is_about(own) and not own.decision
+    )
+    pairs += ((first_cause_of_obstacle(state, own), own.name) for own in findings)
+    return group_by_key(dict.fromkeys(pairs))
+
+
+def shortages_settled_by(advice: Advice, fault: Refused | Missed) -> Iterator[Evidence]:
+    """Yield the other shortages that the fix of a fault ends, which get no row of their own."""
+    along = {row for own in (fault, *fault.settles) for row in own.rows} - {*fault.rows_to_cure}
+    for cause in causes_of(advice) if along else ():
+        rows = cause.rows_to_cure
+        if rows and not rows[0].workload and is_shortage(rows[0]) and along.issuperset(rows):
+            yield evidence_for(advice, cause)
+
+
+def arises_after_earlier_steps(advice: Advice, evidence: Evidence) -> bool:
+    """Tell whether the rows of a cause are not those of the design as it stands."""
+    return bool(evidence.rows) and evidence.rows[0] not in assessment_of(advice).rows
 
 
 def barriers_of(advice: Advice, fault: Refused | Missed) -> list[Barrier]:

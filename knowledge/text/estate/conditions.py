@@ -12,7 +12,11 @@ from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
-from knowledge.text.estate.planned_changes import changes_are_done_clause
+from knowledge.text.estate.planned_changes import (
+    MAX_CHANGES_NAMED,
+    changes_are_done_clause,
+    group_identical_changes,
+)
 from knowledge.text.explanation import answer_text
 from knowledge.text.sentences import comma_list, join_phrases_for_table_cell
 
@@ -26,6 +30,8 @@ def condition_texts(briefing: Briefing, language: str) -> list[str]:
 
 def condition_text(blueprint: Blueprint, condition: Condition, language: str) -> str:
     """Return what a condition takes for granted, as a noun phrase."""
+    if len(group_identical_changes(condition.changes)) > MAX_CHANGES_NAMED:
+        return phrase("assessment.proviso.planned.many", language)
     values = condition_placeholder_values(blueprint, condition, language)
     return phrase(f"assessment.proviso.{condition.proviso}", language, **values)
 

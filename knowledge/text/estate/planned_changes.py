@@ -13,7 +13,7 @@ from knowledge.text.catalogue import first_existing_phrase, join_with_catalogue_
 from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
 from knowledge.text.explanation import answer_text, product_release_name
 
-_MAX_TOLD = 2
+MAX_CHANGES_NAMED = 2
 
 
 def from_to_text(change: PlannedChange, language: str) -> str:
@@ -83,7 +83,7 @@ def changes_are_done_clause(
 ) -> str:
     """Return a clause saying that the changes are made. More than two groups are not named."""
     groups = group_identical_changes(changes)
-    if len(groups) > _MAX_TOLD:
+    if len(groups) > MAX_CHANGES_NAMED:
         return phrase("planned.done.all", language)
     clauses = (
         _change_group_as_task_or_done_text("done", alike, blueprint, language) for alike in groups

@@ -8,6 +8,7 @@ from math import inf
 
 from facts.answer_text import format_duration_for_file
 from facts.files import disk_space
+from facts.hosts.memory import MEMORY_QUESTIONS
 from knowledge.briefing.change_preview import group_protection_losses
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.net_fix import NetFix, NewFigure
@@ -37,6 +38,8 @@ from knowledge.text.sentences import (
     join_phrases_for_table_cell,
     join_sentences,
 )
+
+_OF_CAPACITY = (*MEMORY_QUESTIONS, "volume_gb", "s2d.drives", "s2d.drive_gb", "replica_mbps")
 
 
 @dataclass(frozen=True)
@@ -86,7 +89,20 @@ class FixWriter:
         yield from self._instructions(filter(_is_requirement, self._other_answers()))
 
     def actions(self) -> Iterator[str]:
-        """Yield a sentence for each thing to buy, build or set."""
+        """Yield a sentence for each thing to buy, build or set, and last the room that it takes."""
+        sizes = self._sizes()
+        room = [own for own in sizes if own.point.question in _OF_CAPACITY]
+        work = [*self._work([own for own in sizes if own not in room])]
+        yield from work
+        if work and room:
+            yield self._say("takes-room")
+        yield from self._size_sentences(room)
+
+    def _size_sentences(self, sizes: Iterable[NewFigure]) -> Iterator[str]:
+        alike = group_by_key(((own.point.question, own.was, own.now), own) for own in sizes)
+        return map(self._size_sentence, alike.values())
+
+    def _work(self, sizes: Iterable[NewFigure]) -> Iterator[str]:
         net, language = self.net, self.language
         joins = [cure.one_cluster for cure in net.fix.cures if cure.one_cluster]
         for join in joins:
@@ -94,8 +110,7 @@ class FixWriter:
             yield join_sites_prerequisites_sentence(join, language)
         if net.new.sites.keys() - net.old.sites.keys():
             yield self._say("new-site")
-        alike = group_by_key(((own.point.question, own.was, own.now), own) for own in self._sizes())
-        yield from map(self._size_sentence, alike.values())
+        yield from self._size_sentences(sizes)
         yield from self._instructions(
             own for own in self._other_answers() if not _is_requirement(own)
         )

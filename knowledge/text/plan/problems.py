@@ -12,9 +12,11 @@ from knowledge.briefing.outcomes.recoveries import round_up_duration
 from knowledge.briefing.plan.diagnosis import (
     RECORD_OF_BARRIER,
     Evidence,
+    arises_after_earlier_steps,
     barriers_of,
     evidence_for,
     grounds_of,
+    shortages_settled_by,
     time_beyond_target,
 )
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -70,6 +72,8 @@ def problem_sentences(
 ) -> Iterator[SourcedText]:
     """Yield what is wrong and why, and for a concession why the target is out of reach."""
     evidence, barriers = evidence_for(advice, fault), barriers_of(advice, fault)
+    if arises_after_earlier_steps(advice, evidence):
+        yield SourcedText(phrase("plan.remains", language))
     if isinstance(fault, Refused) and not (fault.is_for_missed_target and evidence.rows):
         yield from _refusal_sentences(advice, fault, language)
     elif evidence.rows:
@@ -77,6 +81,8 @@ def problem_sentences(
     for own in fault.settles:
         if isinstance(own, Refused) and not own.is_for_missed_target:
             yield from _refusal_sentences(advice, own, language)
+    for shortage in shortages_settled_by(advice, fault):
+        yield from _miss_sentences(shortage, language, with_reason=False)
     for barrier in barriers:
         record = guidance().get(RECORD_OF_BARRIER.get(barrier, ""))
         yield SourcedText(phrase(f"plan.barrier.{barrier}", language), record)

@@ -9,6 +9,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.outcomes import effect_between
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Unanswered
 from knowledge.briefing.outcomes.misses import is_memory_check_skipped
 from knowledge.briefing.plan.net_fix import NetFix
@@ -22,11 +23,12 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import question_labels_with_subjects
+from knowledge.text.estate.order import MINOR_KINDS
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.estate.verdict import verdict_conditions_text
 from knowledge.text.plan.fixes import FixWriter
 from knowledge.text.plan.problems import problem_sentences
-from knowledge.text.search.choice_effects import main_additions_text
+from knowledge.text.search.choice_effects import main_additions_text, order_change_text
 from knowledge.text.search.customer_decisions import hints_text
 from knowledge.text.sentences import insert_before_final_full_stop, join_sentences
 
@@ -80,7 +82,12 @@ def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
     work = join_sentences(words.actions(), language)
     if added := main_additions_text(net.added_items, language):
         alone = phrase("deciding.order.labelled", language, order=added)
-        work = insert_before_final_full_stop(work, f"({added})") if work else alone
+        is_plain = work and not net.figures  # after a figure, a bracket would seem to explain it
+        work = (
+            insert_before_final_full_stop(work, f"({added})")
+            if is_plain
+            else join_sentences([work, alone], language)
+        )
     work = join_sentences([work, *words.caveats(with_risks=True)], language)
     return PlanRow(numbered, causes, concession, work, language)
 
@@ -124,6 +131,17 @@ def plan_outcome_sentence(advice: Advice, language: str) -> str:
         what = question_labels_with_subjects(keys, "", language, None, after.blueprint)
         texts.append(phrase("plan.to-enter", language, what=what))
     return join_sentences([*texts, partial], language)
+
+
+def replaced_order_sentence(advice: Advice, language: str) -> str:
+    """Return the plan's net change to the order if it removes or exchanges items; rows only add."""
+    plan = plan_of(advice)
+    effect = effect_between(advice, plan.after) if plan and plan.steps else None
+    if not (
+        effect and (effect.exchanged or any(own.kind not in MINOR_KINDS for own in effect.saved))
+    ):
+        return ""
+    return phrase("plan.net-order", language, order=order_change_text(effect, language))
 
 
 def relaxed_target_texts(advice: Advice, fixes: Iterable[Choice], language: str) -> list[str]:
