@@ -37,6 +37,8 @@ class Trait(StrEnum):
     """Members merge their changes, so one that returns passes on what it had not replicated."""
     INFRASTRUCTURE = "infrastructure"
     """The product keeps accounts, names or addresses, and no data of those that depend on it."""
+    LEASES = "leases"
+    """The product assigns addresses. Clients renew a lost lease, and Azure assigns its own."""
     AVAILABILITY_GROUPS = "availability-groups"
     """Servers can form an AG or a DAG, and Site Recovery covers only single servers."""
     CLUSTER_SOFTWARE = "cluster-software"

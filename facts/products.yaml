@@ -64,7 +64,7 @@ dhcp-server:
   name: {en: Windows DHCP server, ja: Windows DHCP サーバー}
   size: {processors: 2, memory: 4, disk_gb: 80}
   deployments: [standalone, clustered, pool, dhcp-failover, vendor]
-  traits: [windows-role, cluster-software, infrastructure]
+  traits: [windows-role, cluster-software, infrastructure, leases]
   name_parts: [dhcp]
   purposes: [dhcp]
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from facts.answers import (
@@ -43,6 +43,7 @@ from knowledge.reasoning.dependants_limits import (
     DependantLimit,
     tighter_loss_limits_from_dependants,
 )
+from knowledge.reasoning.particulars import Particulars, particulars_by_workload
 from knowledge.reasoning.subject_facts import fact_from_answer
 from knowledge.reasoning.unstated_disks import UnstatedDisks, unstated_disks_by_workload
 from knowledge.tables.upgrade_paths import (
@@ -98,6 +99,7 @@ _OWN_COPIES = (
     ("file-server", "multi-master", "dfs-replication"),
 )
 """Products and deployments, with the preferred copy that only names their own replication."""
+_NO_PARTICULARS = Particulars()
 Focus = Mapping[str, PlannedCluster]
 """The cluster that the rules judge, by its site."""
 OVERRIDDEN = "overridden_"
@@ -125,6 +127,11 @@ class Answers:
     dependants_limits: Mapping[str, tuple[DependantLimit, ...]]
     links: tuple[Link, ...] = ()
     copied_to_single_host: frozenset[str] = frozenset()
+    particulars: Mapping[str, Particulars] = field(default_factory=dict)
+
+    def particulars_of(self, workload: str) -> Particulars:
+        """Return what the tier and the inventory of a workload add to its answers."""
+        return self.particulars.get(workload, _NO_PARTICULARS)
 
 
 def resolve_all_answers(
@@ -194,6 +201,7 @@ def resolve_all_answers(
         unstated_disks=unstated_disks_by_workload(design, sites, workloads, kept),
         dependants_limits=tighter_loss_limits_from_dependants(design, workloads),
         links=design.links,
+        particulars=particulars_by_workload(design, sites, workloads),
         copied_to_single_host=_workloads_copied_to_single_host(design, workloads, plans),
     )
 

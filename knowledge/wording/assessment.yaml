@@ -170,6 +170,7 @@ reason.forced-quorum: {en: An operator has to force quorum on a remaining member
 reason.forced-copy: {en: An operator has to force quorum and fail over to the standby server., ja: 担当者がクォーラムを強制し、待機サーバーへフェールオーバーする。}
 reason.manual-switch: {en: An operator fails over to the standby server., ja: 担当者が待機サーバーへフェールオーバーする。}
 reason.restore-backup: {en: An operator restores the VMs from the off-site backup., ja: 担当者が遠隔地バックアップから仮想マシンを復元する。}
+reason.azure-assigns-addresses: {en: "Azure assigns the VMs' addresses, so the DHCP server is not recovered there.", ja: "仮想マシンのアドレスは Azure が割り当てるため、DHCP サーバーは Azure で復旧しない。"}
 reason.start-in-azure: {en: An operator fails the VMs over to Azure., ja: 担当者が仮想マシンを Azure にフェールオーバーする。}
 reason.standby-is-availability-replica: {en: "The other site runs an availability replica on a standalone instance; the shared disks are not replicated.", ja: 複製先には、スタンドアロン インスタンス上の可用性レプリカを置く。共有ディスクは複製しない。}
 reason.start-replica: {en: An operator fails over to the replicas., ja: 担当者がレプリカへフェールオーバーする。}
@@ -509,6 +510,7 @@ proviso.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元
 proviso.controller-at-site: {en: "a domain controller at {sites}", ja: "{sites}でのドメイン コントローラーの稼働"}
 proviso.surviving-controller: {en: "a domain controller that survives a disaster at {sites}", ja: "{sites}の被災後も使用できるドメイン コントローラーの確保"}
 proviso.database: {en: "an unlisted database for {whom}", ja: "{whom}が使用するデータベース (本設計の対象外) の保護"}
+proviso.dhcp: {en: "DHCP outside Azure after the loss of {sites}", ja: "{sites}の被災後に Azure 以外で使う DHCP の確保"}
 proviso.azure-line: {en: "a WAN link between Azure and {sites}", ja: "{sites}と Azure を結ぶ回線の確保"}
 proviso.servers: {en: "the size of the existing servers at {sites}", ja: "{sites}の既設サーバーの仕様の確認"}
 proviso.storage: {en: "the existing storage at {sites} being suitable", ja: "{sites}の既設ストレージの仕様の確認"}

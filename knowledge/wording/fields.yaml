@@ -75,6 +75,9 @@ s2d_reserve_gb: {en: reserve of the S2D pool for repairs (GB), ja: S2D のプー
 s2d_usable_gb: {en: usable capacity of the S2D pool (GB), ja: S2D のプールの使用可能な容量 (GB)}
 spare_host: {en: there are more hosts than VMs, ja: ホストの台数が仮想マシンの台数より多い}
 may_hold_iscsi_disks: {en: the system may hold the iSCSI disks of its site, ja: サイトの iSCSI ディスクをこのシステムが使用している可能性}
+vms_may_exist: {en: the VMs may already exist on Hyper-V, ja: Hyper-V 上に作成済みの仮想マシンの可能性}
+tier_rpo_waived: {en: the RPO of the tier concerns only leases, ja: 重要度区分の RPO の対象がリースのみ}
+left_to_azure: {en: Azure assigns the addresses after a disaster, ja: 被災後は Azure がアドレスを割り当てる}
 has_raw_disk: {en: the inventory lists a raw disk, ja: 仮想マシンの一覧に RAW ディスクがある}
 backup_age_days: {en: greatest age of the latest backup in days, ja: 最新のバックアップの最大経過日数}
 back_to_days: {en: required backup retention in days, ja: 必要な保持日数}

@@ -28,6 +28,7 @@ setting.mode: {en: "Mode", ja: "同期方式"}
 setting.age: {en: "Maximum age of the latest copy", ja: "最新のコピーの経過時間の上限"}
 setting.bandwidth: {en: "Minimum bandwidth", ja: "必要な帯域幅"}
 setting.restore-rate: {en: "Minimum restore speed", ja: "必要な復元速度"}
+setting.vm-version: {en: "Configuration version", ja: "構成バージョン"}
 setting.lead: {en: "Agreed delivery time of replacement hosts", ja: "代替ホストの調達時間の取り決め"}
 setting.kept: {en: "Backups to keep", ja: "保管する世代"}
 setting.notification: {en: "Change notification", ja: "変更通知"}
@@ -147,6 +148,10 @@ vm-backup: {en: "Backup jobs", ja: "バックアップ ジョブ"}
 vm-backup.step: {en: "Create the backup jobs of the VMs with these settings and an alert on failure. Take the first full backup before users start work.", ja: "次の設定で仮想マシンのバックアップ ジョブを作成し、失敗時の通知を設定します。初回のフル バックアップは、利用開始前に取得します。"}
 vm-backup.test: {en: "Compare the jobs and their history with the list of VMs.", ja: "ジョブの設定と履歴を、仮想マシンの一覧と照合"}
 vm-backup.expected: {en: "No VM is forgotten, and each run ends within the interval.", ja: "対象の漏れがなく、毎回の取得が間隔内に完了"}
+vm-version: {en: "Version of new VMs", ja: "新しい仮想マシンの構成バージョン"}
+vm-version.step: {en: "Create these VMs with `New-VM -Version`, also for converted disks, so that their replicas start on the older hosts. The version cannot be lowered later.", ja: "古いホストでレプリカを起動できるように、対象の仮想マシンは `New-VM -Version` で作成します。変換したディスクを使う場合も同様です。構成バージョンは後から下げられません。"}
+vm-version.test: {en: "Read the configuration version of each VM.", ja: "各仮想マシンの構成バージョンを確認"}
+vm-version.expected: {en: "It is as designed.", ja: "設計どおり"}
 kept-longer: {en: "Longer retention", ja: "バックアップの長期保持"}
 kept-longer.step: {en: "Keep full backups of these systems for longer than the others.", ja: "対象のシステムのフル バックアップは、次の日数まで保持します。"}
 kept-longer.test: {en: "Read the retention of their backup jobs.", ja: "対象のバックアップ ジョブの保持期間を確認"}

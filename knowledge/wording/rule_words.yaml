@@ -208,6 +208,9 @@ clause.existing_witness_device.no: {en: the device for the witness is ordered, j
 clause.offsite_backup.yes: {en: a backup is kept off site, ja: バックアップを遠隔地に保管する}
 clause.offsite_backup.no: {en: "no recovery target relies on an off-site backup", ja: "遠隔地バックアップを復旧目標の達成に使用しない"}
 clause.may_hold_iscsi_disks.yes: {en: guests of the site use iSCSI and no system says that it does, ja: サイトのゲスト OS が iSCSI を使用しているが該当するシステムが示されていない}
+clause.vms_may_exist.yes: {en: the VMs may already exist on Hyper-V, ja: 仮想マシンが Hyper-V 上に作成済みの可能性がある}
+clause.tier_rpo_waived.yes: {en: the DHCP server has its RPO from its tier, ja: DHCP サーバーが重要度区分の RPO を引き継いでいる}
+clause.left_to_azure.yes: {en: the tier of the DHCP server recovers in Azure, ja: DHCP サーバーが属する重要度区分を Azure で復旧する}
 clause.has_raw_disk.yes: {en: the inventory lists a raw disk of the system, ja: 仮想マシンの一覧にシステムの RAW ディスクがある}
 clause.spare_host.yes: {en: there are more hosts than VMs of the system, ja: ホストの台数がシステムの仮想マシンの台数を上回っている}
 clause.spare_host.no: {en: the number of hosts does not exceed the number of VMs of the system, ja: ホストの台数がシステムの仮想マシンの台数以下である}

@@ -161,6 +161,8 @@ name.test: {en: Test failover, ja: テスト フェールオーバー}
 test: {en: manual, ja: 担当者が実行}
 value.replica-drills-are-regular: {en: once a month, ja: 頻度は月に 1 回}
 why.replica-test-failover-beside-production: {en: It shows that the replicas start; production and replication continue., ja: 本番と複製を止めずに、レプリカの起動を確認する。}
+name.vm_version: {en: VM configuration version, ja: 仮想マシンの構成バージョン}
+vm_version.why: {en: "The replicas start on the older hosts only if the VMs are created in this version, or an earlier one.", ja: 古いホストでレプリカを起動するには、この構成バージョン以下で仮想マシンを作成する必要がある。}
 name.failback: {en: Failback, ja: フェールバック (切り戻し)}
 failback: {en: by a planned failover, ja: 計画フェールオーバーで実施}
 why.replica-planned-failover-prerequisites: {en: "The original hosts must accept replicas, and the VM is shut down for the move.", ja: 元のホストの受信設定と、仮想マシンの停止が必要である。}

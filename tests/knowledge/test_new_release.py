@@ -28,6 +28,7 @@ def judged(text):
             for decision in advice.decisions
             for option in decision.options
         },
+        "tasks": sorted({task.id for task in advice.tasks}),
         "findings": sorted({finding.id for finding in advice.findings}),
         "rows": sorted({f"{row.status} {row.reason}" for row in assessment_of(advice).rows}),
     }
@@ -111,4 +112,4 @@ def test_the_new_release_is_judged_like_the_newest(product):
     assert invented == newest
     to_2012r2, to_2016 = invented[2], invented[4]
     assert to_2012r2["verdicts"]["second_copy/APP/hyper-v-replica"] == "not-supported"
-    assert "replica-on-an-older-release" in to_2016["findings"]
+    assert "keep-machine-version" in to_2016["tasks"]

@@ -10,6 +10,7 @@ from documents.chapters.configuration.setting_rows import Cells, Row
 from documents.writing.context import Context
 from documents.writing.outline import Section
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA
+from knowledge.guidance import guidance
 
 
 def _workloads_using_hyper_v_replica(context: Context) -> list[str]:
@@ -28,8 +29,16 @@ def _hyper_v_replica_settings_table(context: Context) -> Iterator[str]:
         for topic in ("replica_interval", "replica_authentication", "replica_broker")
         for row in setting_rows.rows_for_decision_topic(context, topic, everyone=names)
     ]
+    rows += setting_rows.rows_for_workload_setting(context, "vm_version", _vm_version_cells, names)
     rows += _replica_failover_setting_rows(context)
     yield from setting_rows.settings_table(context, context.text("settings.title.replica"), rows)
+
+
+def _vm_version_cells(context: Context, name: str) -> Cells | None:
+    if not (version := context.blueprint.workloads[name].machine_version):
+        return None
+    record = guidance()["replica-host-runs-the-machine-version"]
+    return Cells(version, context.with_citations(context.text("settings.vm_version.why"), record))
 
 
 def _replica_failover_setting_rows(context: Context) -> Iterator[Row]:

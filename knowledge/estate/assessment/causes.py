@@ -27,6 +27,7 @@ class Mechanism(StrEnum):
     RESTORE_BACKUP = "restore-backup"
     RESTORE_CLEAN_BACKUP = "restore-clean-backup"
     RESTORE_TO_NEW_HOST = "restore-to-new-host"
+    AZURE_ADDRESSES = "azure-assigns-addresses"
 
 
 BY_COPY = frozenset(

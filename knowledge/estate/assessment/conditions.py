@@ -103,6 +103,7 @@ def conditions_on_unstated_facts(
         *_conditions_on_unlisted_controllers(blueprint),
         *_conditions_on_unlisted_databases(blueprint),
         *_conditions_on_unstated_azure_links(blueprint),
+        *conditions_on_dhcp_outside_azure(blueprint),
         *_conditions_on_presumed_facts(blueprint),
         *_conditions_on_unsized_storage(blueprint, skipped_checks),
         *conditions_on_outside_data(blueprint),
@@ -211,6 +212,29 @@ def _conditions_on_unstated_azure_links(blueprint: Blueprint) -> Iterator[Condit
         if is_azure_link_for_dependency(part) and part.state is Ownership.UNKNOWN:
             connected = Statement(AnswerKey("site", part.site, "offsite.azure"), "yes")
             yield Condition(Proviso.AZURE_LINE, sites=(part.site,), presumed=(connected,))
+
+
+def conditions_on_dhcp_outside_azure(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each unrecovered DHCP server that may have clients outside Azure.
+
+    They are at a surviving site without a DHCP server, or are restored on replacement hosts.
+    """
+    workloads = blueprint.workloads.values()
+    for server in sorted(
+        (own for own in workloads if own.is_left_to_azure), key=lambda own: own.name
+    ):
+        served = {own.site for own in workloads if own.product == server.product}
+        has_clients = any(
+            frozenset((site, server.site)) not in blueprint.unconnected
+            for site in blueprint.sites.keys() - served
+        ) or any(
+            own.offsite and own.offsite.is_backup
+            if own.site == server.site
+            else any(server.name in need.providers for need in blueprint.dependencies[own.name])
+            for own in workloads
+        )
+        if has_clients:
+            yield Condition(Proviso.DHCP, sites=(server.site,), workloads=(server.name,))
 
 
 def _conditions_on_presumed_facts(blueprint: Blueprint) -> Iterator[Condition]:

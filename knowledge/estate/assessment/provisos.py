@@ -34,6 +34,7 @@ class Proviso(StrEnum):
     REPLICATION = "replication"
     OUTSIDE_DATA = "outside-data"
     SETTINGS = "settings"
+    DHCP = "dhcp"
 
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)

@@ -253,6 +253,10 @@ class Workload:
     """The schedule of the backup and copy jobs; None without log shipping, or if nobody knows."""
     site_link: Schedule | None = None
     """The schedule of these domain controllers' site links; None if all are at one site."""
+    is_left_to_azure: bool = False
+    """Whether Azure assigns the addresses in place of this DHCP server once its site is lost."""
+    machine_version: str = ""
+    """The configuration version that new VMs get for the older hosts of their replicas."""
 
     @property
     def has_third_party_cluster_software(self) -> bool:

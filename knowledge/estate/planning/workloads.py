@@ -8,6 +8,7 @@ from dataclasses import replace
 from facts.kinds.copy_kinds import CopyTrait, Keeps, Lag, copy_kind_has_trait, copy_kinds_by_id
 from facts.products import product_named_by_answer
 from facts.question_bank import UNKNOWN, Value, field_of
+from facts.releases import releases_in
 from knowledge.advice import Advice
 from knowledge.decisions import MOVE_WITH_DISKS, OFFSITE
 from knowledge.estate.blueprint.backup import LOG_INTERVAL, MINUTE_S
@@ -35,7 +36,7 @@ from knowledge.estate.planning.machines import (
 )
 from knowledge.estate.planning.offsite import build_offsite_copy, daily_change_percent
 from knowledge.estate.planning.reader import Reader
-from knowledge.guidance import figure
+from knowledge.guidance import figure, guidance
 from knowledge.reasoning.explain.missing_conclusions import facts_of_site_or_profile
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.tables.log_backups import ships_logs
@@ -127,7 +128,20 @@ def build_workload(
         direct_storage=_guest_attached_storage_kind(reader),
         notifies_other_sites=reader.answers[CHANGE_NOTIFICATION].value == "yes",
         usb_device=reader.answers["usb_device"].value == "yes",
+        is_left_to_azure=facts["left_to_azure"] == "yes",
+        machine_version=_version_for_older_hosts(facts)
+        if any(vm.is_replica for vm in machines)
+        else "",
     )
+
+
+def _version_for_older_hosts(facts: Mapping[str, Value]) -> str:
+    """Return the latest configuration version of the replica hosts, if new VMs would exceed it."""
+    latest = guidance()["replica-host-runs-the-machine-version"].values
+    own, theirs = str(facts["host_release"]), str(facts["target_host_release"])
+    version = latest.get(f"latest_on_{theirs.lower()}")
+    is_needed = version and facts["vms_may_exist"] == "no" and own in releases_in(f">{theirs}")
+    return f"{version}.0" if is_needed else ""
 
 
 def _has_unclustered_vm_on_existing_hosts(cluster: Cluster, members: list[Machine]) -> bool:
@@ -235,12 +249,14 @@ def _copy_interval_seconds(reader: Reader, kind: str) -> int:
 
 
 def _survival_requirements(reader: Reader) -> Iterator[Requirement]:
+    waived = resolved_answers_of(reader.advice).particulars_of(reader.name).waived_rpos
     for event, failure in SURVIVE.items():
         asked = f"survive.{failure}"
         if reader.answer_value(asked) == "no":
             continue
         timed = () if event in (Event.MAINTENANCE, Event.ISOLATION) else ("rto", "rpo")
         limits = {measure: question_id_for_limit(event, measure) for measure in timed}
+        limits = {measure: key for measure, key in limits.items() if key not in waived}
         unknown = [key for key in (asked, *limits.values()) if reader.answer_value(key) == UNKNOWN]
         yield Requirement(
             event,

@@ -14,7 +14,7 @@ from math import ceil
 from facts.answers import GIVEN, Answer, resolve
 from facts.design import Design
 from facts.environments import ENVIRONMENT, PRODUCTION
-from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, NOT_STATED, UNKNOWN, Value
+from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, NOT_STATED, UNKNOWN, Value, field_of
 from knowledge.advice import Fact
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.dependants_limits import LOSS_FIELDS, DependantLimit
@@ -24,6 +24,7 @@ from knowledge.reasoning.inference.domain_controllers import (
 )
 from knowledge.reasoning.inference.s2d_capacity import set_raw_capacity_fields
 from knowledge.reasoning.inference.workload_traits import set_derived_workload_fields
+from knowledge.reasoning.particulars import Particulars
 from knowledge.reasoning.resolved_answers import (
     Answers,
     date_fact,
@@ -116,6 +117,7 @@ def workload_fact_cache_inputs(name: str, design: Design, answers: Answers) -> t
         answers.hosts.get(name),
         name in answers.copied_to_single_host,
         answers.unstated_disks.get(name),
+        answers.particulars.get(name),
         answers.dependants_limits.get(name),
     )
     surroundings += _backup_intervals_for_domain_controller(own, answers.sites[site])
@@ -136,6 +138,7 @@ def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> Wid
         if question_id not in _READ_APART and question_id != ENVIRONMENT:
             fact.set_from_answer(answer.question.field, answer, entity)
     _override_environment_from_workload(fact, own[ENVIRONMENT], entity)
+    _set_particular_fields(fact, answers.particulars_of(name))
     _set_copy_target_fields(fact, name, site, design, answers)
     fact.set_from_fact(date_fact(answers.as_of))
     for source in override_facts(design.workload(name).overrides, entity):
@@ -150,6 +153,20 @@ def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> Wid
     _set_dependant_rpo_fields(fact, answers.dependants_limits.get(name, ()))
     set_derived_workload_fields(fact, answers.as_of)
     return fact
+
+
+def _set_particular_fields(fact: WideFact, own: Particulars) -> None:
+    """Set whether the VMs are new, and lift the targets of a tier that need no protection."""
+    exists = "yes" if own.may_bring_vm_version else fact.values["standing"]
+    fact.derive("vms_may_exist", exists, "standing")
+    fact.derive("tier_rpo_waived", "yes" if own.waived_rpos else "no", "product")
+    fact.derive("left_to_azure", "yes" if own.is_left_to_azure else "no", "product")
+    for question in own.waived_rpos:
+        fact.derive(field_of(question), NO_LIMIT, "tier_rpo_waived")
+    if own.is_left_to_azure:
+        fact.derive("survive_site", "no", "left_to_azure", "offsite_azure")
+        for field in ("disaster_outage", "disaster_loss"):
+            fact.derive(field, NOT_APPLICABLE, "survive_site")
 
 
 def _set_dependant_rpo_fields(fact: WideFact, limits: Sequence[DependantLimit]) -> None:

@@ -63,6 +63,7 @@ def _workload_groups_with_same_answers(design: Design, answers: Answers) -> Iter
             answers.hosts.get(name),
             name in answers.copied_to_single_host,
             answers.unstated_disks.get(name),
+            answers.particulars.get(name),
             _dependants_with_tighter_limits(answers, name),
         )
         names.setdefault(key, []).append(name)

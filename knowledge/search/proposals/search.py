@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from facts.design import Design
 from knowledge.advice import Advice
+from knowledge.estate.assessment.conditions import conditions_on_dhcp_outside_azure
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.azure_instead import (
@@ -164,6 +165,8 @@ def _protection_sort_key(advice: Advice) -> tuple[int, ...]:
         len(unknown_disaster_recovery_rows(advice)),
         len(workloads_copied_offsite_despite_copy_site(advice)),
         len(workloads_on_proposed_azure_lines(advice)),
+        # among equals, a restored DHCP server is better than a condition
+        len([*conditions_on_dhcp_outside_azure(blueprint_of(advice))]),
     )
 
 

@@ -58,8 +58,17 @@ RELEASES = in_stage(
     *(
         rule(
             f"replica_of_{own}_machines_lies_on_an_older_release",
+            when(vms_may_exist=YES, **_conditions_for_primary_and_replica_releases((own,), others)),
+            then=_MAY_NOT_START,
+            cites="replica-host-runs-the-machine-version",
+        )
+        for own, others in _releases_sharing_a_vm_version("<")
+    ),
+    *(
+        rule(
+            f"machines_on_{own}_take_the_version_of_the_older_release",
             when(**_conditions_for_primary_and_replica_releases((own,), others)),
-            then=(*_MAY_NOT_START, *_KEEP_VERSION),
+            then=_KEEP_VERSION,
             cites="replica-host-runs-the-machine-version",
         )
         for own, others in _releases_sharing_a_vm_version("<")

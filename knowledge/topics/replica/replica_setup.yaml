@@ -196,6 +196,7 @@
   ja: 仮想マシンは、構成バージョンに対応したホストでだけ稼働する。Windows Server 2012 R2 は 5.0、2016 は 5.0～8.0、2019 は 5.0～9.0、2022 は 8.0～10.0、2025 は 8.0～12.0 に対応する。新しい仮想マシンはホストの最新の構成バージョンになるため、レプリカ側のホストが古い場合は、そのホストが対応する構成バージョンで作成する。
   sources:
     - {id: virtual-machine-versions, section: Supported VM configuration versions for long-term servicing hosts}
+  values: {latest_on_2012r2: 5, latest_on_2016: 8, latest_on_2019: 9, latest_on_2022: 10, latest_on_2025: 12}
   strength: required
   certainty: implied
   checked: 2026-12-25

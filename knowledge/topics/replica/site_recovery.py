@@ -35,6 +35,18 @@ ROLES = in_stage(
         cites="azure-does-not-support-dhcp",
     ),
     rule(
+        "dhcp_is_left_out_of_site_recovery",
+        when(left_to_azure=YES),
+        then=Finding(id="dhcp-left-to-azure", severity=INFO),
+        cites=("azure-does-not-support-dhcp", "azure-assigns-addresses"),
+    ),
+    rule(
+        "leases_do_not_count_against_a_tier",
+        when(tier_rpo_waived=YES),
+        then=Finding(id="leases-not-counted", severity=INFO),
+        cites="leases-are-no-business-data",
+    ),
+    rule(
         "exchange_in_azure_needs_a_relay",
         when(offsite_azure=YES),
         then=_AZURE.task("plan-mail-relay-in-azure"),

@@ -67,6 +67,31 @@
   certainty: stated
   checked: 2026-12-30
 
+- id: azure-assigns-addresses
+  en: VMs that fail over to Azure get their addresses from Azure, so the DHCP server of their site need not follow them.
+  ja: Azure へフェールオーバーした仮想マシンには Azure がアドレスを割り当てるため、元のサイトの DHCP サーバーを復旧する必要はない。
+  sources:
+    - {id: dhcp-server-in-azure, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: A replica would be unsupported and serve no VM there. Clients outside Azure still need a DHCP server.
+    ja: レプリカはサポート対象外であり、Azure 上の仮想マシンにも使われない。Azure 以外のクライアントには、引き続き DHCP サーバーが必要である。
+  checked: 2027-01-02
+
+- id: leases-are-no-business-data
+  en: The leases that a DHCP server loses in a failover do not count against the RPO of its tier.
+  ja: フェールオーバーで DHCP サーバーが失うリースは、重要度区分の RPO の対象に含めない。
+  sources:
+    - {id: dhcp-failover, section: DHCP failover modes}
+  applies: {product: {dhcp-server: any}}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Clients keep their addresses and renew their leases, so nobody has to enter anything again.
+    ja: クライアントはアドレスを保持したままリースを更新するため、データの再入力は発生しない。
+  checked: 2027-01-02
+
 - id: exchange-in-azure-sends-through-a-relay
   en: Exchange Server on an Azure VM is supported for mail to other domains only through an SMTP relay.
   ja: Azure の仮想マシン上の Exchange Server から外部ドメインへのメール送信は、SMTP リレーを経由する場合にだけサポートされる。

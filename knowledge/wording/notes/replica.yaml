@@ -189,6 +189,14 @@ task.plan-mail-relay-in-azure:
   name: {en: Plan an SMTP relay for Azure, ja: Azure 用の SMTP リレーの計画}
   en: Arrange an SMTP relay through which Exchange Server sends mail to other domains after a failover to Azure.
   ja: Azure へのフェールオーバー後に Exchange Server が外部ドメインへメールを送信できるよう、SMTP リレーを用意する。
+finding.dhcp-left-to-azure:
+  name: {en: DHCP is not replicated to Azure, ja: DHCP は Azure への複製の対象外}
+  en: Azure assigns the VMs' addresses after a failover, so the DHCP server is left out of Site Recovery. Restore or rebuild it before failing back.
+  ja: フェールオーバー後は Azure が仮想マシンにアドレスを割り当てるため、DHCP サーバーは Site Recovery の対象外とする。フェールバックの前に、復元または再構築する。
+finding.leases-not-counted:
+  name: {en: DHCP leases do not count against the RPO, ja: DHCP のリースは RPO の対象外}
+  en: Clients renew lost leases, so the tier's RPO does not apply to a failover of DHCP. A different RPO that is specified for this system is checked.
+  ja: 失われたリースはクライアントが更新するため、DHCP のフェールオーバーには重要度区分の RPO を適用しない。このシステムに別の RPO を指定した場合は判定する。
 finding.dhcp-in-azure:
   name: {en: DHCP server in Azure, ja: Azure 上の DHCP サーバー}
   en: Microsoft does not support the DHCP role on an Azure network, so the replica starts but may serve no clients.

@@ -102,11 +102,6 @@ CASES = {
         ("site-loss", "at-risk", "replica-on-an-older-release"),
         {"B": {"host_release": 2025}},
     ),
-    "new machines, which get the newest version, replicated to older hosts": (
-        {**OLDER_TARGET, "A": {**OLDER_TARGET["A"], "standing": "no"}},
-        ("site-loss", "at-risk", "replica-on-an-older-release"),
-        {"B": {"host_release": 2025}},
-    ),
     "S2D in five guests": (
         {"A": {"host_count": 6}, "APP": {**GUEST_S2D, "instances": 5}},
         ("normal-operation", "not-met", "s2d-takes-few-machines"),

@@ -101,15 +101,15 @@
       hyper-v-replica of second_copy of FROM 2022: not-supported
       hyper-v-replica of second_copy of FROM 2025: not-supported
 
-- name: A replica on an older release needs machines of an older version, which new ones do not have by themselves.
+- name: A replica on an older release needs machines of an older version, which running ones may not have.
   covers: [replica-host-runs-the-machine-version]
   design: |
     sites:
-      - {name: S12R2, role: dr, host_release: 2012R2, host_count: 1}
-      - {name: S16, host_release: 2016, host_count: 2, shared_storage: {fc-san: yes}}
-      - {name: S19, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}}
-      - {name: S22, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
-      - {name: S25, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: S12R2, role: dr, standing: yes, host_release: 2012R2, host_count: 1}
+      - {name: S16, standing: yes, host_release: 2016, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: S19, standing: yes, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: S22, standing: yes, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}}
+      - {name: S25, standing: yes, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}}
     workloads:
       - {name: A, site: S16, product: other, survive: {site: yes}, second_copy: {site: S12R2}}
       - {name: B, site: S19, product: other, survive: {site: yes}, second_copy: {site: S16}}
@@ -286,9 +286,9 @@
   covers: [replica-host-runs-the-machine-version]
   design: |
     sites:
-      - {name: S25, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
-      - {name: S22, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
-      - {name: S12R2, role: dr, host_release: 2012R2, host_count: 1}
+      - {name: S25, standing: yes, host_release: 2025, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: S22, standing: yes, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: S12R2, role: dr, standing: yes, host_release: 2012R2, host_count: 1}
     workloads:
       - {name: RESTORED, site: S25, product: other, survive: {site: yes}, second_copy: {site: S22}, disaster: {loss: 1 d, outage: 3 d}, wishes: {second_copy: backup-restore}}
       - {name: FAR, site: S22, product: other, survive: {site: yes}, second_copy: {site: S12R2}, disaster: {loss: 1 d, outage: 3 d}, wishes: {second_copy: backup-restore}}

@@ -78,6 +78,21 @@
       - no-site-recovery-between-sites of Sub
       - no-site-recovery-between-sites of Apart
 
+- name: DHCP follows its tier neither into Azure nor into its RPO.
+  covers: [azure-assigns-addresses, leases-are-no-business-data]
+  design: |
+    tiers:
+      - {name: All, survive: {site: yes}, disaster: {loss: 4 h}}
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, offsite: {azure: yes}}
+    workloads:
+      - {name: DHCP, site: Main, product: dhcp-server, tier: All}
+      - {name: OWN, site: Main, product: dhcp-server, tier: All, disaster: {loss: 1 h}}
+  expect:
+    findings: [dhcp-left-to-azure of DHCP, leases-not-counted of DHCP, dhcp-in-azure of OWN]
+    severities: {dhcp-left-to-azure of DHCP: info, leases-not-counted of DHCP: info}
+    absent_findings: [dhcp-in-azure of DHCP, dhcp-left-to-azure of OWN, leases-not-counted of OWN]
+
 - name: Azure supports neither NLB nor DHCP, and Exchange sends its mail through a relay there.
   covers: [azure-does-not-support-nlb, azure-does-not-support-dhcp, exchange-in-azure-sends-through-a-relay]
   design: |

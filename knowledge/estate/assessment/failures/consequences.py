@@ -202,6 +202,11 @@ WAYS = _rules_in_settlement_stage(
         cites="forced-start-after-a-disaster",
     ),
     _rule_concluding_mechanism(
+        Mechanism.AZURE_ADDRESSES,
+        when(MEMBER_DOWN, site_lost=YES, left_to_azure=YES),
+        cites="azure-assigns-addresses",
+    ),
+    _rule_concluding_mechanism(
         Mechanism.START_IN_AZURE,
         when(MEMBER_DOWN, azure_site_recovery=YES),
         cites="site-recovery-within-two-hours",

@@ -33,6 +33,7 @@ _FATES: dict[Mechanism | None, tuple[str, str]] = {
     Mechanism.OTHER_CONTROLLER: (failures.SWITCHES, "guest_layer"),
     Mechanism.TAKEOVER: (failures.SWITCHES, "guest_layer"),
     Mechanism.COPY_TAKEOVER: (failures.SWITCHES, "second_copy"),
+    Mechanism.AZURE_ADDRESSES: (failures.SWITCHES, ""),
     Mechanism.MOVE: (failures.SWITCHES, ""),  # only where it has to wait
     Mechanism.RESTART: (failures.RESTARTS, "host_layer"),
     Mechanism.FORCED_QUORUM: (failures.OWN_COPY, "guest_layer"),

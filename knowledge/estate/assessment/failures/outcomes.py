@@ -139,6 +139,8 @@ class OwnOutcomes:
     ) -> BestAndWorst:
         if not facts:
             return BestAndWorst(_UNAFFECTED, _UNAFFECTED)
+        if workload.is_left_to_azure:
+            facts |= {"left-to-azure"}
         mechanism, down, steps = _conclusion_from_facts(
             facts, votes and (votes.fewest, votes.before)
         )
@@ -194,6 +196,8 @@ class OwnOutcomes:
             mechanism, workload, cluster, self.failure, link, peer_on_site=has_local_controller
         )
         loss_reason = ""
+        if mechanism is Mechanism.OTHER_CONTROLLER and "site-lost" in facts:
+            facts -= {"replica-left"}  # nobody has to start a replica beside a running controller
         if (
             loss[1]
             and mechanism in _BY_PARTNER
@@ -250,6 +254,8 @@ class Aftermath(Mapping[str, Outcome]):
         return len(self._reached)
 
     def _outcome_including_providers(self, workload: Workload, own: Outcome) -> Outcome:
+        if own.mechanism is Mechanism.AZURE_ADDRESSES:
+            return own  # no VM starts, so none waits
         name, slowest, kind = "", own, ""
         for dependency in self.estate.blueprint.dependencies[workload.name]:
             provider, outcome = self._deciding_provider_and_outcome(dependency)

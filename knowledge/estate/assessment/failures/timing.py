@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from math import ceil
+from math import ceil, inf
 from typing import NamedTuple
 
 from facts.kinds.copy_kinds import Lag
@@ -59,7 +59,7 @@ def estimate_outage(
     mechanism: Mechanism | None, workload: Workload, failure: Failure, work: StartupWork
 ) -> TimeEstimate:
     """Return the time until a workload serves again, and the record that supports the figure."""
-    if mechanism in (None, Mechanism.MOVE):
+    if mechanism in (None, Mechanism.MOVE, Mechanism.AZURE_ADDRESSES):
         return TimeEstimate(_NONE, "")
     if mechanism in _AUTOMATIC:
         takeover = _takeover_outage(mechanism, workload)
@@ -188,6 +188,8 @@ def estimate_data_loss(
         return TimeEstimate(_NONE, "")
     if failure.id == Event.MAINTENANCE:
         return TimeEstimate(_NONE, "")  # a VM that is shut down in order keeps its disks
+    if mechanism is Mechanism.AZURE_ADDRESSES:
+        return TimeEstimate((inf, inf), "")  # the leases are lost with the site
     if mechanism in BY_COPY and workload.copy:
         return _data_loss_of_copy(workload, workload.copy, link)
     if mechanism is Mechanism.OTHER_CONTROLLER:

@@ -55,6 +55,8 @@ class Way(StrEnum):
 
     UNAFFECTED = "unaffected"
     TAKEOVER = "takeover"
+    AZURE_ADDRESSES = "azure-addresses"
+    """The DHCP server is not recovered, because Azure assigns the addresses of its VMs."""
     RESTART = "restart"
     WAITS = "waits"
     """The system needs no operator, but is usable only when a system that it needs is back."""

@@ -53,6 +53,8 @@ def stated_requirements(blueprint: Blueprint, advice: Advice) -> Iterator[Statem
             )
     for name in sorted(blueprint.workloads):
         stated = design.workload(name).stated
+        if waived := answers.particulars_of(name).waived_rpos:
+            stated = {key: value for key, value in stated.items() if key not in waived}
         yield from _requirements_of_entity("workload", name, stated, answers.workloads[name])
 
 

@@ -58,4 +58,19 @@ def with_restore_where_azure_rpo_unknown(advice: Advice, protection: Proposed) -
         if (copy := workloads[name].offsite) and copy.is_in_azure and backup.low not in BARRING:
             key = f"workload:{name}"
             result[key] = {**result.get(key, {}), "wishes.second_copy": BACKUP_RESTORE}
+    return _with_dhcp_restored_beside_its_clients(advice, result)
+
+
+def _with_dhcp_restored_beside_its_clients(advice: Advice, protection: Proposed) -> Proposed:
+    """Add a restore for the DHCP servers of sites that recover from the backup, not in Azure."""
+    result, workloads = dict(protection), blueprint_of(advice).workloads.values()
+    for server in (own for own in workloads if own.is_left_to_azure):
+        kinds = {
+            protection.get(f"workload:{own.name}", {}).get("wishes.second_copy", own.offsite.kind)
+            for own in workloads
+            if own.site == server.site and own.offsite
+        }
+        if kinds == {BACKUP_RESTORE}:
+            key = f"workload:{server.name}"
+            result[key] = {**result.get(key, {}), "wishes.second_copy": BACKUP_RESTORE}
     return result

@@ -10,6 +10,7 @@ from facts.design import Design, Entity
 from facts.environments import TESTING, environment_of
 from facts.question_bank import PROPOSE, Value
 from facts.tiers import SURVIVE_ISOLATION
+from facts.versions.signed_versions import binding_signed_design, signed_entities_by_present_name
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
 from knowledge.estate.blueprint.third_sites import third_site_copies_without_controller
@@ -61,7 +62,49 @@ def with_proposed_domain_controllers(design: Design) -> Design:
             proposed[f"workload:{workload.name}"] = partners | ({"instances": 1} if alone else {})
         elif _has_several_controllers(workload) or _lacks_second_controller(design, workload):
             proposed[f"workload:{workload.name}"] = partners
-    return _with_one_remote_partner(with_proposed_answers(design, proposed))
+    return _without_needless_replicas(
+        _with_one_remote_partner(with_proposed_answers(design, proposed))
+    )
+
+
+def _without_needless_replicas(design: Design) -> Design:
+    """Withdraw the proposed replicas of controllers at a site that gets a running controller."""
+    proposed = dict(design.proposed)
+    for workload in design.workloads:
+        own = proposed.get(key := f"workload:{workload.name}", {})
+        if (
+            TARGET in own
+            and _has_replica_beside_controller(design, workload)
+            and not has_stated_copy_preferences(workload)
+            and not preferred_copy_kinds(workload)
+            and not _was_signed_with_needless_replica(design, workload)
+        ):
+            del proposed[key]
+            if others := {name: word for name, word in own.items() if name != TARGET}:
+                proposed[key] = others
+    return replace(design, proposed=proposed)
+
+
+def _has_replica_beside_controller(design: Design, workload: Entity) -> bool:
+    """Tell whether a controller's VMs are copied to a site that adds one of its domain."""
+    if workload.answers.get("product") != CONTROLLER:
+        return False
+    answers = answers_with_proposals(design, "workload", workload)
+    return answers.get("deployment") != _SEVERAL and any(
+        site.name == answers.get(TARGET)
+        and answers_with_proposals(design, "site", site).get(LOCAL_CONTROLLER)
+        in (*BESIDE_HOSTS, "add")
+        and are_connected_in_same_domain(design, str(answers.get("site")), site.name)
+        for site in design.sites
+    )
+
+
+def _was_signed_with_needless_replica(design: Design, workload: Entity) -> bool:
+    """Tell whether signed servers were sized for such replicas, which then stay."""
+    if (signed := binding_signed_design(design)) is None:
+        return False
+    was = signed_entities_by_present_name(signed.workloads, design.workloads).get(workload.name)
+    return was is not None and _has_replica_beside_controller(signed, was)
 
 
 def without_third_controllers(design: Design, complete: Callable[[], Advice]) -> Design:

@@ -1,0 +1,76 @@
+"""What a workload's tier and inventory say about it, beyond its resolved answers."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from facts.answers import Answer
+from facts.design import Design, Entity
+from facts.products import Trait, has_trait
+from facts.question_bank import NO_LIMIT
+from facts.tiers import DISASTER_LIMITS, SURVIVE_SITE, is_inherited
+
+_FAILOVER_RPOS = ("tolerated.loss", "disaster.loss")
+"""The RPO of a restore is not among them: it also protects scopes and reservations."""
+_Resolved = Mapping[str, Answer]
+
+
+class Particulars(NamedTuple):
+    """What tells a workload from another with the same answers."""
+
+    waived_rpos: tuple[str, ...] = ()
+    """The questions whose RPO comes from a tier, and does not apply to leases."""
+    is_left_to_azure: bool = False
+    """Its tier recovers in Azure, which assigns addresses itself, so it needs no copy."""
+    may_bring_vm_version: bool = False
+    """Its listed VMs may come from Hyper-V, with a configuration version that cannot be lowered."""
+
+
+def particulars_by_workload(
+    design: Design, sites: Mapping[str, _Resolved], workloads: Mapping[str, _Resolved]
+) -> dict[str, Particulars]:
+    """Return the particulars of the workloads that have any."""
+    found = {}
+    for workload in design.workloads:
+        own = workloads[workload.name]
+        if (site := sites.get(str(own["site"].value))) is None:
+            continue
+        has_leases = has_trait(own["product"].value, Trait.LEASES)
+        particulars = Particulars(
+            waived_rpos=_inherited_rpos(design, workload, own) if has_leases else (),
+            is_left_to_azure=has_leases and _follows_tier_to_azure(design, workload, own, site),
+            may_bring_vm_version=own["second_copy.site"].value != "none"
+            and _may_come_from_hyper_v(workload, site),
+        )
+        if any(particulars):
+            found[workload.name] = particulars
+    return found
+
+
+def _inherited_rpos(design: Design, workload: Entity, own: _Resolved) -> tuple[str, ...]:
+    return tuple(
+        key
+        for key in _FAILOVER_RPOS
+        if isinstance(own[key].value, int) and own[key].value != NO_LIMIT
+        if is_inherited(design, workload, key)
+    )
+
+
+def _follows_tier_to_azure(
+    design: Design, workload: Entity, own: _Resolved, site: _Resolved
+) -> bool:
+    """Tell whether nothing but its tier would put a workload into Site Recovery."""
+    limits = [key for key in DISASTER_LIMITS if workload.answers.get(key, NO_LIMIT) != NO_LIMIT]
+    return (
+        own[SURVIVE_SITE].value == site["offsite.azure"].value == "yes"
+        and all(is_inherited(design, workload, key) for key in limits or [SURVIVE_SITE])
+        and own["second_copy.site"].value == own["wishes.second_copy"].value == "none"
+        and site["witness.two_places"].value != "yes"
+        and all(override.decision != "second_copy" for override in workload.overrides)
+    )
+
+
+def _may_come_from_hyper_v(workload: Entity, site: _Resolved) -> bool:
+    is_converted = site["vsphere.leaving"].value == "yes"
+    return any(vm.host or vm.hypervisor or not is_converted for vm in workload.machines)
