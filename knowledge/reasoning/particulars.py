@@ -9,7 +9,7 @@ from facts.answers import Answer
 from facts.design import Design, Entity
 from facts.products import Trait, has_trait
 from facts.question_bank import NO_LIMIT
-from facts.tiers import DISASTER_LIMITS, SURVIVE_SITE, is_inherited
+from facts.tiers import DISASTER_LIMITS, LIMITS, SURVIVE_SITE, is_inherited
 
 _FAILOVER_RPOS = ("tolerated.loss", "disaster.loss")
 """The RPO of a restore is not among them: it also protects scopes and reservations."""
@@ -25,6 +25,8 @@ class Particulars(NamedTuple):
     """Its tier recovers in Azure, which assigns addresses itself, so it needs no copy."""
     may_bring_vm_version: bool = False
     """Its listed VMs may come from Hyper-V, with a configuration version that cannot be lowered."""
+    is_only_host_left_to_azure: bool = False
+    """Its tier also fails over to Azure when the only host of its site fails."""
 
 
 def particulars_by_workload(
@@ -37,9 +39,11 @@ def particulars_by_workload(
         if (site := sites.get(str(own["site"].value))) is None:
             continue
         has_leases = has_trait(own["product"].value, Trait.LEASES)
+        is_left = has_leases and _follows_tier_to_azure(design, workload, own, site)
         particulars = Particulars(
             waived_rpos=_inherited_rpos(design, workload, own) if has_leases else (),
-            is_left_to_azure=has_leases and _follows_tier_to_azure(design, workload, own, site),
+            is_left_to_azure=is_left,
+            is_only_host_left_to_azure=is_left and _needs_azure_after_host_failure(own, site),
             may_bring_vm_version=own["second_copy.site"].value != "none"
             and _may_come_from_hyper_v(workload, site),
         )
@@ -61,14 +65,20 @@ def _follows_tier_to_azure(
     design: Design, workload: Entity, own: _Resolved, site: _Resolved
 ) -> bool:
     """Tell whether nothing but its tier would put a workload into Site Recovery."""
-    limits = [key for key in DISASTER_LIMITS if workload.answers.get(key, NO_LIMIT) != NO_LIMIT]
+    targets = LIMITS if _needs_azure_after_host_failure(own, site) else DISASTER_LIMITS
+    limits = [key for key in targets if workload.answers.get(key, NO_LIMIT) != NO_LIMIT]
     return (
         own[SURVIVE_SITE].value == site["offsite.azure"].value == "yes"
-        and all(is_inherited(design, workload, key) for key in limits or [SURVIVE_SITE])
+        and all(is_inherited(design, workload, key) for key in limits)
+        and any(is_inherited(design, workload, key) for key in (SURVIVE_SITE, *DISASTER_LIMITS))
         and own["second_copy.site"].value == own["wishes.second_copy"].value == "none"
         and site["witness.two_places"].value != "yes"
         and all(override.decision != "second_copy" for override in workload.overrides)
     )
+
+
+def _needs_azure_after_host_failure(own: _Resolved, site: _Resolved) -> bool:
+    return site["host_count"].value == 1 and own["survive.host"].value == "yes"
 
 
 def _may_come_from_hyper_v(workload: Entity, site: _Resolved) -> bool:

@@ -510,7 +510,7 @@ proviso.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元
 proviso.controller-at-site: {en: "a domain controller at {sites}", ja: "{sites}でのドメイン コントローラーの稼働"}
 proviso.surviving-controller: {en: "a domain controller that survives a disaster at {sites}", ja: "{sites}の被災後も使用できるドメイン コントローラーの確保"}
 proviso.database: {en: "an unlisted database for {whom}", ja: "{whom}が使用するデータベース (本設計の対象外) の保護"}
-proviso.dhcp: {en: "DHCP outside Azure after the loss of {sites}", ja: "{sites}の被災後に Azure 以外で使う DHCP の確保"}
+proviso.dhcp: {en: "DHCP for the remaining clients after a failover of {sites} to Azure", ja: "{sites}を Azure へ切り替えた後に残るクライアント用の DHCP の確保"}
 proviso.azure-line: {en: "a WAN link between Azure and {sites}", ja: "{sites}と Azure を結ぶ回線の確保"}
 proviso.servers: {en: "the size of the existing servers at {sites}", ja: "{sites}の既設サーバーの仕様の確認"}
 proviso.storage: {en: "the existing storage at {sites} being suitable", ja: "{sites}の既設ストレージの仕様の確認"}

@@ -21,7 +21,7 @@ none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断
 unstated.controller-at-site: {en: "Does a domain controller run at {sites}?", ja: "{sites}のドメイン コントローラーの有無"}
 unstated.surviving-controller: {en: "Does a domain controller survive a disaster at {sites}?", ja: "{sites}の被災後に使用できるドメイン コントローラーの有無"}
 unstated.database: {en: "Is the database of {whom} protected as well?", ja: "{whom}が使用するデータベースの保護"}
-unstated.dhcp: {en: "Do surviving sites have DHCP after the loss of {sites}?", ja: "{sites}の被災後に、残るサイトで使う DHCP の有無"}
+unstated.dhcp: {en: "Do the remaining clients have DHCP after a failover of {sites} to Azure?", ja: "{sites}を Azure へ切り替えた後に残るクライアント用の DHCP の有無"}
 unstated.azure-line: {en: "Is there a WAN link between Azure and {sites}?", ja: "{sites}と Azure を結ぶ回線の有無"}
 unstated.servers: {en: "Are the existing servers at {sites} large enough?", ja: "{sites}の既設サーバーの仕様"}
 unstated.storage: {en: "Is the existing storage at {sites} suitable?", ja: "{sites}の既設ストレージの仕様"}

@@ -158,7 +158,7 @@ unstated-database: {en: A database outside this design, ja: 本設計の対象�
 unstated-database.fact: {en: "the database of {whom} meets the same recovery targets", ja: "{whom}のデータベースも同じ目標値を満たす"}
 unstated-database.deny: {en: "The database does not meet the recovery targets.", ja: "データベースは目標値を満たさない。"}
 unstated-dhcp: {en: "DHCP for surviving sites", ja: "残るサイトの DHCP"}
-unstated-dhcp.fact: {en: "clients outside Azure get their addresses without {whom}", ja: "Azure 以外のクライアントは{whom}がなくてもアドレスを取得できる"}
+unstated-dhcp.fact: {en: "clients outside Azure have another DHCP server", ja: "Azure 以外のクライアント用に別の DHCP サーバーがある"}
 unstated-dhcp.deny: {en: "They have no other DHCP server.", ja: "ほかに DHCP サーバーはない。"}
 unstated-azure-line: {en: "WAN link to Azure", ja: "Azure への回線"}
 unstated-azure-line.fact: {en: "there is a WAN link to Azure", ja: "Azure への回線がある"}

@@ -45,7 +45,7 @@ _STAGES = (
         "migration",
     ),
     ("failure-tests",),
-    ("machines", "guests"),
+    ("before-machines", "machines", "guests"),
     ("guest-disks", "guest-validation", "guest-cluster"),
     ("broker", "replica-firewall", "replica-server"),
     ("replication",),

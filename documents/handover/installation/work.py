@@ -166,7 +166,7 @@ def _guest_job_work(context: Context, workload: Workload) -> Iterator[Work]:
 def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
     if workload.machine_version:
         job = _job(context, "vm-version", (("vm-version", workload.machine_version),))
-        yield job._replace(due=Due.WITH_GUESTS)
+        yield job._replace(due=Due.BEFORE_MACHINES)
     if (copy := workload.copy) and copy.certain:
         if not (copy.is_stretched_cluster and _is_on_campus_cluster(context, workload)):
             yield _second_copy_work(context, workload, copy)

@@ -21,6 +21,7 @@ from knowledge.estate.blueprint.parts import AZURE, Ownership, Part
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.estate.planning.dependencies import may_run_windows_server
+from knowledge.estate.planning.offsite import must_survive_only_host
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
 from knowledge.estate.planning.stated.running_settings import (
     KIND_OF_COPY,
@@ -218,6 +219,7 @@ def conditions_on_dhcp_outside_azure(blueprint: Blueprint) -> Iterator[Condition
     """Yield a condition for each unrecovered DHCP server that may have clients outside Azure.
 
     They are at a surviving site without a DHCP server, or are restored on replacement hosts.
+    A site also survives the failure of its only host.
     """
     workloads = blueprint.workloads.values()
     for server in sorted(
@@ -233,7 +235,7 @@ def conditions_on_dhcp_outside_azure(blueprint: Blueprint) -> Iterator[Condition
             else any(server.name in need.providers for need in blueprint.dependencies[own.name])
             for own in workloads
         )
-        if has_clients:
+        if has_clients or must_survive_only_host(blueprint, server):
             yield Condition(Proviso.DHCP, sites=(server.site,), workloads=(server.name,))
 
 

@@ -8,7 +8,15 @@ from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.backup import HOUR_S as HOUR_S
 from knowledge.estate.blueprint.backup import INTERVAL
 from knowledge.estate.blueprint.backup import LEAD_TIME as LEAD_TIME
-from knowledge.estate.blueprint.model import CHANGE_RATE, DAILY_CHANGE, HYPER_V_REPLICA, OffsiteCopy
+from knowledge.estate.blueprint.model import (
+    CHANGE_RATE,
+    DAILY_CHANGE,
+    HYPER_V_REPLICA,
+    Blueprint,
+    Event,
+    OffsiteCopy,
+    Workload,
+)
 from knowledge.estate.planning.reader import Reader, stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.dependants_limits import LOSS_FIELDS
@@ -56,6 +64,12 @@ def build_offsite_copy(reader: Reader, site: str) -> OffsiteCopy | None:
         disks_in_doubt=reader.answer_value(AZURE_DISKS) != "within"
         and _may_exceed_azure_disk_limits(reader),
     )
+
+
+def must_survive_only_host(blueprint: Blueprint, workload: Workload) -> bool:
+    """Tell whether a workload must survive a host failure at a site that has no other host."""
+    hosts = [cluster.hosts for cluster in blueprint.clusters_at(workload.site)]
+    return hosts == [1] and any(need.event is Event.HOST for need in workload.requirements)
 
 
 def daily_change_percent(reader: Reader, site: str) -> int | None:

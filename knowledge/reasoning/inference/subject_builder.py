@@ -163,6 +163,8 @@ def _set_particular_fields(fact: WideFact, own: Particulars) -> None:
     fact.derive("left_to_azure", "yes" if own.is_left_to_azure else "no", "product")
     for question in own.waived_rpos:
         fact.derive(field_of(question), NO_LIMIT, "tier_rpo_waived")
+    if own.is_only_host_left_to_azure:
+        fact.derive("survive_host", "no", "left_to_azure", "host_count")
     if own.is_left_to_azure:
         fact.derive("survive_site", "no", "left_to_azure", "offsite_azure")
         for field in ("disaster_outage", "disaster_loss"):

@@ -55,6 +55,13 @@ def test_dhcp_for_a_surviving_site_is_a_condition():
     assert (result.status, asks_for_dhcp(result)) == ("met", True)
 
 
+def test_dhcp_is_a_condition_where_the_only_host_fails_over_to_azure():
+    result = assess_file(
+        AZURE, {"Main": {"host_count": 1}, "All": {"tolerated": {"outage": "8 h"}}}
+    )
+    assert (result.status, asks_for_dhcp(result)) == ("met", True)
+
+
 def test_leases_count_only_against_an_rpo_of_their_own():
     result = assess_file("dhcp-in-top-tier")
     assert (result.status, built(result, "DHCP").deployment) == ("met", "dhcp-failover")

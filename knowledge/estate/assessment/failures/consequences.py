@@ -203,7 +203,7 @@ WAYS = _rules_in_settlement_stage(
     ),
     _rule_concluding_mechanism(
         Mechanism.AZURE_ADDRESSES,
-        when(MEMBER_DOWN, site_lost=YES, left_to_azure=YES),
+        when(MEMBER_DOWN, left_to_azure=YES),
         cites="azure-assigns-addresses",
     ),
     _rule_concluding_mechanism(

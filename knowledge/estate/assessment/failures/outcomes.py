@@ -25,6 +25,7 @@ from knowledge.estate.blueprint.model import Dependency, Event, Workload
 from knowledge.estate.capacity.failures import Failure, Span
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.votes import Loss
+from knowledge.estate.planning.offsite import must_survive_only_host
 from knowledge.rules import Tag
 
 MAX_CHAIN_STEPS = 24
@@ -139,7 +140,13 @@ class OwnOutcomes:
     ) -> BestAndWorst:
         if not facts:
             return BestAndWorst(_UNAFFECTED, _UNAFFECTED)
-        if workload.is_left_to_azure:
+        if workload.is_left_to_azure and (
+            "site-lost" in facts
+            or (
+                self.failure.id == "host"
+                and must_survive_only_host(self.estate.blueprint, workload)
+            )
+        ):
             facts |= {"left-to-azure"}
         mechanism, down, steps = _conclusion_from_facts(
             facts, votes and (votes.fewest, votes.before)

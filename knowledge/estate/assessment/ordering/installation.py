@@ -36,6 +36,7 @@ class Due(StrEnum):
 
     WITH_NETWORKS = "networks"
     BEFORE_STORAGE = "multipath"
+    BEFORE_MACHINES = "before-machines"
     WITH_GUESTS = "guests"
     WITH_COPIES = "copies"
 
