@@ -131,8 +131,8 @@ def test_guidance_on_shares_is_called_followed_only_on_a_share(kind):
 @pytest.mark.parametrize(
     ("language", "remedy"),
     [
-        ("en", "Create the VMs in a configuration version that both sides support"),
-        ("ja", "両側のホストが対応する構成バージョンで仮想マシンを作成する"),
+        ("en", "create VMs with `New-VM -Version` in a version that both support"),
+        ("ja", "両方が対応する構成バージョンを `New-VM -Version` に指定して"),
     ],
 )
 @pytest.mark.parametrize("release", ["2019", "2025"])
