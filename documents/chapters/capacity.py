@@ -19,6 +19,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import (
     is_fullest_nearly_but_not_over_full,
+    sites_with_link_enough_only_today,
     source_sites_by_link_load,
     tightest_case_where_memory_may_not_fit,
 )
@@ -87,6 +88,8 @@ def capacity_section(context: Context) -> Iterator[str]:
     yield context.join_sentences(_sentences_explaining_nearly_full_resources(context, uses))
     if any(load.is_range for load in source_sites_by_link_load(briefing_of(context.advice))):
         yield context.text("load.range")
+    if tight := sites_with_link_enough_only_today(briefing_of(context.advice)):
+        yield context.text("load.no-room-to-grow", sites=context.display_names(tight, "site"))
     yield context.join_sentences(_long_first_copy_sentences(context))
     notes = {
         own.label: list(_capacity_notes_on_cluster(context, own, uses[own.name]))

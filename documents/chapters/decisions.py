@@ -8,6 +8,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.answers.replies import MethodChoice
+from knowledge.estate.assessment.answered_conditions import CONFIRM
 from knowledge.estate.assessment.model import Measure
 from knowledge.text.briefing.replies import method_choice_text
 from knowledge.text.estate.machine_sets import join_names_with_and
@@ -41,8 +42,9 @@ def _cited_reason(context: Context, text: ChoiceText) -> str:
 def decided_choice_and_advice(context: Context, text: DecisionText) -> list[str]:
     """Return what was decided and our advice; where they differ, with the risk and our reason."""
     decided, advice = [escape(text.current.label)], [escape(text.advice)]
-    if not text.agreement.is_in_order:
+    if text.current.choice.id == CONFIRM or not text.agreement.is_in_order:
         decided.append(escape(text.current.consequence))
+    if not text.agreement.is_in_order:
         advice.append(_cited_reason(context, text.choices[0]))
     return [context.join_sentences(decided), context.join_sentences(advice) or "–"]
 

@@ -34,6 +34,7 @@ ANSWERS = (ACCEPTED, DECLINED)
 MAX_BACKGROUND_LENGTH = 4000
 MAX_REMARK_LENGTH = MAX_TEXT_LENGTH
 MAX_REPLIES = 5000
+CONFIRMED_MBPS = "confirmed_mbps"
 _CHECKSUM_LENGTH = 8
 _ANSWER_LISTS = ("changes", "side_changes", "held")
 _LINE_BREAK = re.compile("\r\n|[\n\r\v\f\x85\u2028\u2029]")
@@ -64,6 +65,8 @@ class Reply:
     side_changes: tuple[ChosenAnswer, ...] = ()
     held: tuple[ChosenAnswer, ...] = ()
     replaced_choice: str = ""
+    confirmed_mbps: int = 0
+    """The sold speed up to which a confirmed restore holds; 0 for any, as in releases up to 1.8."""
 
     @property
     def has_changed_design(self) -> bool:
@@ -121,6 +124,7 @@ def reply_fields(reply: Reply) -> dict[str, object]:
     """Return the keys and values with which a design file holds a reply."""
     return {
         **{key: getattr(reply, key) for key in _READERS},
+        CONFIRMED_MBPS: reply.confirmed_mbps,
         "sites": [*reply.sites],
         "workloads": [*reply.workloads],
         **{key: [*map(chosen_answer_fields, getattr(reply, key))] for key in _ANSWER_LISTS},
@@ -164,7 +168,12 @@ _READERS: Mapping[str, Callable[[str], str]] = {
 
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
-    reader.report_unknown_keys(fields, [*_READERS, "sites", "workloads", *_ANSWER_LISTS])
+    reader.report_unknown_keys(
+        fields, [*_READERS, "sites", "workloads", CONFIRMED_MBPS, *_ANSWER_LISTS]
+    )
+    mbps = 0
+    if CONFIRMED_MBPS in fields:
+        mbps = reader.read_scalar_value(fields[CONFIRMED_MBPS], _parse_mbps, CONFIRMED_MBPS) or 0
 
     def answers(key: str, *required: str) -> tuple[ChosenAnswer, ...]:
         nodes = reader.read_sequence(fields.get(key))
@@ -181,7 +190,14 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
         changes=answers("changes", "question", "value"),
         side_changes=answers("side_changes", "question"),
         held=answers("held", "question"),
+        confirmed_mbps=mbps,
     )
+
+
+def _parse_mbps(text: str) -> int:
+    if not re.fullmatch("[1-9][0-9]{0,14}", digits := to_half_width_stripped(text)):
+        raise ScalarProblem("word", "10, 20, 30, 50, 100 …")
+    return int(digits)
 
 
 def pop_background_and_replies(reader: StrictReader, top: dict[str, Node]) -> OwnWords:

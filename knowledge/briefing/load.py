@@ -4,18 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from math import ceil
+from math import ceil, inf
 
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.checks.load import required_load_cases
-from knowledge.estate.assessment.conditions import Condition
-from knowledge.estate.assessment.model import Measure
-from knowledge.estate.assessment.provisos import Proviso
+from knowledge.estate.assessment.checks.offsite import azure_replication_links
+from knowledge.estate.assessment.model import Measure, Status
 from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT, Usage
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
-from knowledge.estate.capacity.backup_store import BITS
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
@@ -110,17 +108,15 @@ def gives_link_barely_enough_speed(briefing: Briefing, change: PlannedChange) ->
     )
 
 
-def unordered_backup_bandwidths(blueprint: Blueprint, condition: Condition) -> dict[str, int]:
-    """Return the Mbps at which new hosts ``restore``, and those to ``send`` to a third place."""
-    copies = [
-        copy
-        for site in condition.sites
-        if condition.proviso is Proviso.RESTORE_HOSTS
-        if (copy := blueprint.sites[site].backup.offsite)
-    ]
-    rates = (copy.restore_mb_s or 0 for copy in copies if copy.restore_mbps)
-    needs = {
-        "restore": max(rates, default=0) * BITS,
-        "send": max((copy.send_mbps for copy in copies if not copy.place.site), default=0),
+def sites_with_link_enough_only_today(briefing: Briefing) -> list[str]:
+    """Return the sites whose link carries their assumed daily change, but not its growth."""
+    speeds = {
+        tuple(end for _, end in row.values): row.achieved[0]
+        for row in briefing.assessment.rows
+        if row.measure is Measure.BANDWIDTH and row.status is Status.MET and row.achieved
     }
-    return {purpose: mbps for purpose, mbps in needs.items() if mbps}
+    links = *briefing.assessment.lines, *azure_replication_links(briefing.blueprint)
+    tight = (
+        own for own in links if speeds.get((own.source, own.target), inf) < own.mbps_with_growth
+    )
+    return list(dict.fromkeys(link.source for link in tight))

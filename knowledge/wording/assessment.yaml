@@ -246,8 +246,7 @@ reason.skype-ratio: {en: "Hosts that run Skype for Business support only {per_co
 reason.disk-short: {en: The virtual disks are larger than the volumes., ja: 仮想ディスクの合計がボリュームの容量を超える。}
 reason.disk-without-reserve: {en: "The disks fit, but with checkpoints, logs and free space they may take {with_reserve} GB.", ja: "仮想ディスクは収まるが、チェックポイント、ログ、空き領域を含めると最大 {with_reserve} GB が必要になる。"}
 reason.line-to-order: {en: "No bandwidth is specified, so a WAN link that carries the changes is on the order list.", ja: 帯域幅の記入がないため、変更量を転送できる回線を調達品一覧に含めている。}
-reason.line-too-slow-for-restore: {en: "A restore from the off-site backup over this WAN link takes longer than the RTO.", ja: "この回線では、遠隔地バックアップからの復元を RTO 以内に完了できない。"}
-reason.line-without-room-for-backup: {en: "The WAN link carries the replication, but has no room for the off-site backup as well.", ja: "レプリケーションには足りるが、遠隔地バックアップも転送する余裕はない。"}
+reason.line-without-room-for-backup: {en: "The WAN link may not have enough room for the off-site backup.", ja: "遠隔地バックアップを転送する帯域幅が不足するおそれがある。"}
 reason.line-too-slow: {en: The WAN link cannot send the changes of a day within a day., ja: 1 日分の変更を 1 日で転送できない。}
 reason.line-behind-in-peaks: {en: Replication can fall behind in busy hours., ja: 変更の多い時間帯に、複製が遅れるおそれがある。}
 reason.line-without-growth: {en: "Enough today, but without our usual margin for growth.", ja: 現状では足りるが、回線に見込む増加分の余裕がない。}
@@ -508,6 +507,7 @@ proviso.mirror: {en: "the vendor's confirmation of the mirror", ja: "筐体間�
 proviso.vendor-copy: {en: "the vendor's confirmation of the replication", ja: "複製製品についてのベンダーの確認"}
 proviso.third-place: {en: "a witness at a third location", ja: "第 3 の拠点へのクォーラム監視の設置"}
 proviso.restore-hosts: {en: "replacement hosts being ready in time", ja: "復元先となる代替のホストの確保"}
+proviso.restore-hosts.at: {en: "replacement hosts being ready in time at {sites}", ja: "{sites}での復元先となる代替のホストの確保"}
 proviso.controller-at-site: {en: "a domain controller at {sites}", ja: "{sites}でのドメイン コントローラーの稼働"}
 proviso.surviving-controller: {en: "a domain controller that survives a disaster at {sites}", ja: "{sites}の被災後も使用できるドメイン コントローラーの確保"}
 proviso.database: {en: "an unlisted database for {whom}", ja: "{whom}が使用するデータベース (本設計の対象外) の保護"}

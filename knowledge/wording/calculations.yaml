@@ -40,8 +40,8 @@ space.ordered: {en: "Storage that is ordered by capacity is rounded up to whole 
 space.ordered.reserve: {en: "Storage that is ordered by capacity includes a reserve of {n} % and is rounded up to whole TB.", ja: "容量で調達するストレージは、{n} % の予備が残るようにし、TB 単位に切り上げる。"}
 space.offsite: {en: "The off-site capacity is that of the protected virtual disks alone, at their full size.", ja: "遠隔地に確保する容量は、保護対象の仮想ディスクの最大サイズの合計とする。"}
 lines: {en: "Bandwidth for replication", ja: "複製に必要な帯域幅"}
-lines.about: {en: "Each WAN link in the table {table} has to send the changes of a day within the hours in which they occur. The planned growth is added, but at least {least} %.", ja: "複製に必要な帯域幅を表 {table} に示す。1 日の変更量を変更のある時間帯のうちに転送できる帯域幅に、計画上の増加率 (最低 {least} %) を加える。"}
-lines.backup: {en: "The bandwidth includes the off-site backup, which is sent compressed, and covers its restore where an RTO relies on that.", ja: "帯域幅には、圧縮して転送する遠隔地バックアップの分も加える。RTO がその復元に依存する場合は、復元に必要な帯域幅も確保する。"}
+lines.about: {en: "Each WAN link in the table {table} has to send the changes of a day within the hours in which they occur. The planned growth is added, but at least {least} %. Where the change is assumed, growth is added only if more than that is planned.", ja: "複製に必要な帯域幅を表 {table} に示す。1 日の変更量を変更のある時間帯のうちに転送できる帯域幅に、計画上の増加率 (最低 {least} %) を加える。変更量が仮定の場合は、計画上の増加率がこの値を超えるときにだけ加える。"}
+lines.backup: {en: "The bandwidth includes the off-site backup, which is sent compressed. It is restored where it is kept, without the link.", ja: "帯域幅には、圧縮して転送する遠隔地バックアップの分も加える。復元は保管先のサイトで行うため、回線を使用しない。"}
 lines.compression: {en: "No saving by compression is counted for replicas.", ja: "レプリケーションでは、圧縮による削減は見込まない。"}
 licences: {en: "Licences", ja: "ライセンス"}
 windows: {en: "Windows Server licences", ja: "Windows Server のライセンス"}

@@ -14,7 +14,8 @@ third-place.advice: {en: "Choose a third location that each of the other two rea
 restore-hosts.advice: {en: "Agree this with a supplier in advance; they are not on the order list.", ja: "調達品には含まないため、調達先と事前に取り決める。"}
 restore-hosts.restore: {en: "They have to read the off-site backup at {mbps} Mbps.", ja: "代替のホストは、遠隔地バックアップを {mbps} Mbps で読み出せる必要がある。"}
 restore-hosts.send: {en: "Sending the backups takes {mbps} Mbps. No WAN link is ordered for this.", ja: "バックアップの転送には {mbps} Mbps を使用する。これに必要な回線は調達品に含まない。"}
-restore-hosts.within: {en: "Agree this with a supplier in advance; they are not on the order list. The recovery time assumes that they are ready within {hours} h.", ja: "調達品には含まないため、調達先と事前に取り決める。復旧時間は、{hours} 時間以内に用意できることを前提とする。"}
+restore-hosts.within: {en: "The recovery time assumes that the hosts are ready within {hours} h.", ja: "復旧時間は、代替のホストを {hours} 時間以内に用意できることを前提とする。"}
+restore-hosts.place: {en: "The backup at {sites} is restored there, so the hosts need room, power and access for the users there.", ja: "{sites}に保管したバックアップは現地で復元するため、代替のホストの設置場所、電源、利用者からの接続経路が現地に必要である。"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 unstated.witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}
 none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断を要する事項はない。"}
@@ -88,6 +89,7 @@ order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}
 order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}
 order.unsized: {en: "{sign} {name} (to be sized)", ja: "{sign} {name} (数量は未定)"}
+order.raised-line: {en: "{sign} WAN link upgrade to {mbps} Mbps", ja: "{sign} 回線の増速 ({mbps} Mbps へ)"}
 order.upgrade: {en: "{sign} upgrade ({name})", ja: "{sign} 増強 ({name})"}
 
 # The items of the order list, as they stand beside a signed quantity.

@@ -16,6 +16,7 @@ reading: {en: "The hosts' own use is deducted. Disk space includes checkpoints, 
 reading.packed: {en: "The hosts' own use is deducted. Disk space includes checkpoints, logs and free space. Use is rounded up; the figure in bold sets the size.", ja: "使用可能量は、ホスト自身の使用分を除く。ディスク容量は、チェックポイント、ログ、空き領域を含む。使用率は切り上げ、規模を決めるものを太字で示す。"}
 first-copy: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; a faster link shortens that.", ja: "{target}への初期レプリケーションでは全データを送る。{size} の転送には、{mbps} Mbps で{time}かかる。完了するまでレプリカからは復旧できないため、待てない場合は回線を一時的に増速する。"}
 first-copy.carry: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; using external media shortens that.", ja: "{target}への初期レプリケーションでは全データを送る。{size} の転送には、{mbps} Mbps で{time}かかる。完了までは復旧に使えないため、急ぐ場合は外部メディアで搬送する。"}
+no-room-to-grow: {en: "The WAN link from {sites} carries the high end of the assumed daily change today, but lacks our usual room for growth. Measure the daily change.", ja: "{sites}からの回線は、仮定した変更量の上限でも現状では足りるが、通常見込む増加分の余裕はない。1 日の変更量を実測して確認する。"}
 range: {en: "Where the daily change of data is assumed, the bandwidth is a range, and its upper end counts.", ja: "1 日の変更量を仮定した回線は、必要な帯域幅を範囲で示し、上限の値で判定する。"}
 vcpus: {en: "{n} vCPUs", ja: "{n} vCPU"}
 vcpus.one: {en: "{n} vCPU", ja: "{n} vCPU"}

@@ -9,7 +9,7 @@ from math import ceil
 
 from diagrams.picture.content.bands import build_bands_and_arrows
 from diagrams.picture.content.model import AZURE, OFF_SITE, Card, Link, Mirror, Storage, Topology
-from diagrams.picture.content.notes import Notes, owned_host_count, signed_upgrade_mbps_by_link_ends
+from diagrams.picture.content.notes import Notes, ordered_mbps_by_link_ends, owned_host_count
 from diagrams.picture.content.words import Words
 from facts.question_bank import by_id
 from knowledge.briefing.briefing import Briefing
@@ -238,7 +238,7 @@ def _links_by_their_ends(briefing: Briefing, words: Words) -> dict[frozenset[str
             speeds[frozenset((part.site, AZURE))] = copy.mbps if copy else None
     speeds.update(blueprint.line_speeds)
     speeds.update({ends: link.mbps for ends, link in blueprint.links.items()})
-    speeds.update(signed_upgrade_mbps_by_link_ends(briefing))
+    speeds.update(ordered_mbps_by_link_ends(briefing))
     links = {ends: Link(_link_speed_text(mbps, words)) for ends, mbps in speeds.items()}
     links.update(dict.fromkeys(blueprint.unconnected & links.keys(), Link(words.text("line.none"))))
     divided = [site for site in blueprint.sites if len(blueprint.clusters_at(site)) > 1]

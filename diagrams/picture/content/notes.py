@@ -35,16 +35,20 @@ def owned_host_count(blueprint: Blueprint, cluster: Cluster) -> int:
     return min(hosts, max(0, terms.reused_hosts - cluster.hosts_in_earlier_clusters))
 
 
-def signed_upgrade_mbps_by_link_ends(briefing: Briefing) -> dict[frozenset[str], int]:
-    """Return the ordered speeds of the links that are raised without a planned value.
-
-    The blueprint has today's speed for them, so only the order list knows the new one.
-    """
-    ordered = {
+def ordered_mbps_by_link_ends(briefing: Briefing) -> dict[frozenset[str], int]:
+    """Return the speeds of links between sites that only the order list knows."""
+    return {
         frozenset((item.site, str(dict(item.details)["to"]))): item.count
         for item in briefing.assessment.order_items
         if item.kind is Kind.LINE and not item.change
+        if dict(item.details)["to"] in briefing.blueprint.sites
+        and not has_placeholder_quantity(item)
     }
+
+
+def signed_upgrade_mbps_by_link_ends(briefing: Briefing) -> dict[frozenset[str], int]:
+    """Return the ordered speeds of the links that are raised without a planned value."""
+    ordered = ordered_mbps_by_link_ends(briefing)
     return {ends: mbps for ends, mbps in ordered.items() if ends in briefing.blueprint.line_speeds}
 
 

@@ -36,7 +36,10 @@ from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
 from knowledge.briefing.plan.planning import plan_of
-from knowledge.estate.assessment.answered_conditions import ASSUME, DENY, KEEP_DENIED
+from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
+from knowledge.estate.assessment.provisos import Proviso
+from knowledge.estate.capacity.offsite_restores import sold_mbps_to_confirm
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
 from knowledge.search.differences import PENDING
@@ -205,6 +208,9 @@ def _with_record(
         reply = replace(
             reply, side_changes=(*reply.side_changes, *proposals), replaced_choice=decision.current
         )
+    if (decision.topic, choice.id) == (Proviso.RESTORE_HOSTS, CONFIRM):
+        mbps = sold_mbps_to_confirm(blueprint_of(after), decision.sites)
+        reply = replace(reply, confirmed_mbps=mbps)
     held = design.own_words.replies.get(PENDING, Reply()).held
     reply = replace(reply, held=tuple(dict.fromkeys((*held, *reply.held))))
     words = design.own_words.with_reply(PENDING, Reply())

@@ -281,8 +281,6 @@ def facts_of_missed_row(row: Row) -> object:
         row.event,
         row.lost_sites,
         row.measure,
-        row.status,
-        row.reason,
-        row.required,
+        *(row.facts_in_id or (row.status, row.reason, row.required)),
         worst,
     )

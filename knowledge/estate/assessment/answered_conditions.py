@@ -28,6 +28,7 @@ from knowledge.estate.assessment.provisos import (
 )
 from knowledge.estate.blueprint.backup import HOUR_S, LEAD_TIME
 from knowledge.estate.blueprint.model import Blueprint, Denial, Event
+from knowledge.estate.capacity.offsite_restores import sold_mbps_to_confirm
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.stated.running_settings import REPLICA_SETTINGS
 from knowledge.tables.warnings import Effect, Measures
@@ -164,6 +165,8 @@ def _choice_on_condition(advice: Advice, condition: Condition, reply: Reply | No
         return ASSUME
     if reply.choice in (DENY, KEEP_DENIED) or (not reply.choice and reply.answer == DECLINED):
         return DENY
+    if 0 < reply.confirmed_mbps < sold_mbps_to_confirm(blueprint_of(advice), condition.sites):
+        return ASSUME
     is_asked = bool(condition.presumed or condition.figures)
     return CONFIRM if reply.choice == CONFIRM and not is_asked else ASSUME
 

@@ -174,6 +174,8 @@ class Row:
     answers: tuple[AnswerKey, ...] = ()
     ground: Ground | None = None
     """Why the rules refuse the workload or site; set only in the row of that refusal."""
+    facts_in_id: tuple[Status, str, int | None] | None = field(default=None, compare=False)
+    """The status, reason and demand that release 1.8 gave a miss, which its id still has."""
 
     @property
     def other_data_holders(self) -> list[DataHolder]:

@@ -24,6 +24,7 @@ from knowledge.estate.capacity.measured_use import (
     disk_gb_beyond_planned_space,
     iops_needed_at_site,
 )
+from knowledge.estate.capacity.replication import awaits_signed_upgrade
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_percent
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.applications import added_vms_needing_own_product_licence
@@ -248,6 +249,8 @@ def _replication_link_notes(assessment: Assessment, site: str) -> Iterator[Note]
     for link in assessment.lines:
         if link.source == site and link.line and link.line_needed:
             least, most = link.least_needed, link.line_needed
+            if link.line >= most and awaits_signed_upgrade(assessment.blueprint, link):
+                continue  # it is ordered all the same
             key = "line-suffices" if link.line >= most else "line-short"
             yield _order_note(key, site=link.target, stated=link.line, least_mbps=least, mbps=most)
     parts = assessment.blueprint.parts_used_by_site(site)

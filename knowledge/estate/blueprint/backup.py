@@ -51,7 +51,7 @@ class OffsiteBackup:
     send_mbps: int = 0
     """The bandwidth that sends a new copy in time."""
     restore_mb_s: int | None = None
-    """The speed of a restore, which the link to another site limits."""
+    """The speed of a restore. At a second site it runs there, and not over the link."""
     restore_mbps: int = 0
     """The bandwidth that restores from a new copy within the RTOs."""
     lead_s: int | None = None
@@ -64,6 +64,12 @@ class OffsiteBackup:
     """Whether a new copy holds the whole retention, and not only the latest backup."""
     proposed: frozenset[str] = frozenset()
     """The questions whose figures are proposed."""
+    least_send_mbps: int = 0
+    """``send_mbps`` at the low end of an assumed daily change."""
+    send_mbps_with_growth: int = 0
+    """``send_mbps`` with the growth that an assumed daily change leaves out."""
+    least_age_s: int | None = None
+    """``age_s`` at the low end of an assumed daily change, if its link is too slow for the rest."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from math import ceil
+from typing import NamedTuple
 
 from facts.products import Trait, has_trait
 from facts.question_bank import NO_LIMIT, UNKNOWN
 from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, Backup
 from knowledge.estate.blueprint.model import CHANGE_RATE, Blueprint, Workload
-from knowledge.estate.capacity.replica_changes import HOURS
+from knowledge.estate.capacity.replica_changes import HOURS, RANGE, growth_on_assumed_change
 from knowledge.guidance import figure
 from knowledge.tables.storage_space import GIB, TB
 
@@ -38,6 +39,14 @@ class StoreSize:
     full: float
     changes: float
     longer: float
+
+
+class CopyMbps(NamedTuple):
+    """The bandwidth that sends backups. The figures differ only where the change is assumed."""
+
+    least: int
+    needed: int
+    with_growth: int
 
 
 def backup_store_size_needed(blueprint: Blueprint, site: str) -> StoreSize:
@@ -69,8 +78,7 @@ def backup_store_size_needed(blueprint: Blueprint, site: str) -> StoreSize:
 
 def daily_change_mb(blueprint: Blueprint, workload: Workload) -> float:
     """Return the MB that change in a day on the disks of a workload's stated VMs, with growth."""
-    changed_gb = blueprint.entities[workload.name].answers.get(CHANGE_RATE)
-    if isinstance(changed_gb, int) and changed_gb != NO_LIMIT:
+    if (changed_gb := _specified_change_gb(blueprint, workload)) is not None:
         return (
             changed_gb
             * len(workload.stated_members)
@@ -84,17 +92,37 @@ def daily_change_mb(blueprint: Blueprint, workload: Workload) -> float:
     return _disk_mb_with_growth(blueprint, workload) * percent / 100
 
 
-def backup_copy_mbps(blueprint: Blueprint, site: str, interval_s: int = DAY_S) -> int:
+def backup_copy_mbps(blueprint: Blueprint, site: str, interval_s: int = DAY_S) -> CopyMbps:
     """Return the Mbps that send the changes of a site's busiest interval within one interval."""
     names = sorted(blueprint.workloads_by_site[site] - blueprint.sites[site].backup.left_out)
-    mb_s = 0.0
+    mb_s = [0.0, 0.0, 0.0]
     for name in names:
         hours = blueprint.entities[name].answers.get("second_copy.busy_hours")
         if not isinstance(hours, int) or hours == NO_LIMIT:
             hours = figure(HOURS, "busy_hours")
         seconds = min(DAY_S, max(interval_s, hours * HOUR_S))
-        mb_s += daily_change_mb(blueprint, blueprint.workloads[name]) / seconds
-    return ceil(throughput_with_margin(mb_s) * BITS / figure(SIZE, "compression"))
+        changes = _daily_mb_to_send(blueprint, blueprint.workloads[name])
+        mb_s = [total + mb / seconds for total, mb in zip(mb_s, changes, strict=True)]
+    compression = figure(SIZE, "compression")
+    return CopyMbps(*(ceil(throughput_with_margin(own) * BITS / compression) for own in mb_s))
+
+
+def _daily_mb_to_send(blueprint: Blueprint, workload: Workload) -> tuple[float, float, float]:
+    """Return a workload's daily change for each figure of ``CopyMbps``."""
+    grown = daily_change_mb(blueprint, workload)
+    percent = blueprint.sites[workload.site].backup.changed_percent
+    if percent is not None or _specified_change_gb(blueprint, workload) is not None:
+        return grown, grown, grown
+    least = _disk_mb_with_growth(blueprint, workload) * figure(RANGE, "least_percent") / 100
+    if growth_on_assumed_change(blueprint.max_growth_percent_at(workload.site)):
+        return least, grown, grown
+    growth = _growth_factor(blueprint, workload)
+    return least / growth, grown / growth, grown
+
+
+def _specified_change_gb(blueprint: Blueprint, workload: Workload) -> int | None:
+    changed_gb = blueprint.entities[workload.name].answers.get(CHANGE_RATE)
+    return changed_gb if isinstance(changed_gb, int) and changed_gb != NO_LIMIT else None
 
 
 def store_port_gbps_needed(backup: Backup) -> int | None:

@@ -9,7 +9,8 @@ from math import ceil, inf
 from knowledge.estate.blueprint.backup import HOUR_S
 from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
 from knowledge.estate.blueprint.size import Size
-from knowledge.estate.capacity.backup_store import MB_PER_GB
+from knowledge.estate.capacity.backup_store import BITS, MB_PER_GB
+from knowledge.estate.capacity.replication import next_sold_mbps
 from knowledge.estate.capacity.restore_schedule import RESTORE_TIME
 from knowledge.guidance import figure
 
@@ -85,3 +86,27 @@ def seconds_allowed_for_replacement_hosts(rto: float) -> int | None:
     """Return half of an RTO; None without an RTO, or if no supplier can be assumed that fast."""
     hours = 0 if rto == inf else int(rto) // HOUR_S // 2
     return hours * HOUR_S if hours >= figure(OFFSITE_PROPOSAL, "least_lead_hours") else None
+
+
+def unordered_backup_bandwidths(blueprint: Blueprint, sites: Iterable[str]) -> dict[str, int]:
+    """Return the Mbps at which new hosts ``restore``, and those to ``send`` to a third place."""
+    copies = [copy for site in sites if (copy := blueprint.sites[site].backup.offsite)]
+    rates = (
+        (own.restore_mb_s or 0) * BITS or own.restore_mbps for own in copies if own.restore_mbps
+    )
+    needs = {
+        "restore": max(rates, default=0),
+        "send": max((copy.send_mbps for copy in copies if not copy.place.site), default=0),
+    }
+    return {purpose: mbps for purpose, mbps in needs.items() if mbps}
+
+
+def sold_mbps_to_confirm(blueprint: Blueprint, sites: Iterable[str]) -> int:
+    """Return the sold speed that covers the bandwidths in the condition on replacement hosts."""
+    return next_sold_mbps(max(unordered_backup_bandwidths(blueprint, sites).values(), default=0))
+
+
+def sites_of_restores(blueprint: Blueprint, lost: Iterable[str]) -> dict[str, str]:
+    """Return the second site at which each lost site is restored, where its backup is at one."""
+    copies = {site: blueprint.sites[site].backup.offsite for site in lost}
+    return {site: copy.place.site for site, copy in copies.items() if copy and copy.place.site}

@@ -11,6 +11,7 @@ from knowledge.tables.storage_space import GB, GIB
 RANGE = "changes-lie-between-one-and-ten-percent"
 HOURS = "changes-come-in-working-hours"
 """Records of the assumptions that are used where nobody has stated the changes."""
+GROWTH = "line-with-thirty-percent-to-grow"
 _POINTS_OF_2012 = "recovery-points-are-snapshots-on-2012"
 
 _DAY_HOURS, _PERCENT = 24, 100
@@ -33,6 +34,16 @@ class Sent:
     """Whether the changes are unknown, or only a lower bound from the used space."""
     is_built_on_site: bool = False
     """Whether the VM is installed at the other end, so that its disks are never sent."""
+
+    @property
+    def is_change_assumed(self) -> bool:
+        """Whether neither the workload nor its site specifies the daily change."""
+        return self.copy.changed_gb is None and not self.copy.changed_percent
+
+
+def growth_on_assumed_change(stated_percent: int) -> int:
+    """Return the growth that a link needs on top of a guess: none, up to the usual margin."""
+    return stated_percent if stated_percent > figure(GROWTH, "growth_percent") else 0
 
 
 def data_sent_to_copy(machine: Machine, copy: Copy | OffsiteCopy, target: Cluster) -> Sent:

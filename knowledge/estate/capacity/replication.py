@@ -10,18 +10,24 @@ from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
 from knowledge.estate.blueprint.backup import OffsiteBackup
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint
 from knowledge.estate.blueprint.parts import Ownership
-from knowledge.estate.capacity.replica_changes import HOURS, RANGE, Sent, data_sent_to_copy
+from knowledge.estate.capacity.replica_changes import (
+    GROWTH,
+    HOURS,
+    RANGE,
+    Sent,
+    data_sent_to_copy,
+    growth_on_assumed_change,
+)
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_to_transfer
 from knowledge.guidance import figure, guidance
 from knowledge.tables.storage_space import GB
 
 _TESTED = "three-percent-change-in-a-day"
-_GROWTH = "line-with-thirty-percent-to-grow"
 _FIRST_COPY = "first-copy-within-a-week"
 _LOGS = "replication-log-grows-beside-the-disk"
 _BANDWIDTH = "replication-needs-bandwidth-for-the-changes"
 _SOLD = "links-are-sold-in-steps"
-_CITED = (_BANDWIDTH, _TESTED, RANGE, HOURS, _GROWTH, _FIRST_COPY, _LOGS)
+_CITED = (_BANDWIDTH, _TESTED, RANGE, HOURS, GROWTH, _FIRST_COPY, _LOGS)
 """The records that the report cites beside the formula."""
 
 _DAY, _PERCENT = 86_400, 100
@@ -59,9 +65,13 @@ class Replication:
     backup_mbps: int = 0
     """The part of the need that sends an off-site backup."""
     sending_mbps: int = 0
-    """The need of replicas and backup together. A restore in time may need more."""
+    """The need of replicas and backup together, which is ``line_needed``."""
     sold_mbps: int = 0
     """The speed to order for the busier direction, if the link is new or has to be raised."""
+    least_backup_mbps: int = 0
+    """``backup_mbps`` at the low end of an assumed daily change."""
+    mbps_with_growth: int = 0
+    """The need with the margin for growth on assumed changes too, which no link has to meet."""
 
     @property
     def is_needed_speed_uncertain(self) -> bool:
@@ -84,8 +94,18 @@ def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
         if (copy := site.backup.offsite) and copy.place.site and copy.send_mbps:
             links[name, copy.place.site] = link_with_backup(blueprint, links, name, copy)
     for (source, target), link in sorted(links.items(), key=lambda own: own[0][::-1]):
-        needed = max(link.line_needed, links.get((target, source), link).line_needed)
-        yield replace(link, sold_mbps=speed_to_order(blueprint, needed, source, target))
+        back = links.get((target, source), link)
+        yield replace(link, sold_mbps=speed_for_traffic(blueprint, link, back))
+
+
+def speed_for_traffic(blueprint: Blueprint, *directions: Replication) -> int:
+    """Return the Mbps to order for a link. Unrounded signed speeds and accepted upgrades stay."""
+    ends = directions[0].source, directions[0].target
+    ample = speed_to_order(blueprint, max(own.mbps_with_growth for own in directions), *ends)
+    is_signed = ample in map(blueprint.signed_link_mbps.get, ends)
+    if is_signed or any(awaits_signed_upgrade(blueprint, own) for own in directions):
+        return ample
+    return speed_to_order(blueprint, max(own.line_needed for own in directions), *ends)
 
 
 def link_with_backup(
@@ -94,10 +114,7 @@ def link_with_backup(
     site: str,
     copy: OffsiteBackup,
 ) -> Replication:
-    """Return the traffic from a site to the site of its off-site backup.
-
-    The restore starts when the site no longer sends, so the larger of the two needs counts.
-    """
+    """Return the traffic from a site to the site of its off-site backup."""
     route = site, copy.place.site
     link = replicas.get(route) or replication_over_link(
         *route, blueprint.line_speeds.get(frozenset(route)), sent=(), growth=0
@@ -107,8 +124,10 @@ def link_with_backup(
         link,
         backup_mbps=copy.send_mbps,
         sending_mbps=sending,
-        line_needed=max(sending, copy.restore_mbps),
-        least_needed=max(link.least_needed + copy.send_mbps, copy.restore_mbps),
+        line_needed=sending,
+        least_needed=link.least_needed + copy.least_send_mbps,
+        least_backup_mbps=copy.least_send_mbps,
+        mbps_with_growth=link.mbps_with_growth + copy.send_mbps_with_growth,
     )
 
 
@@ -168,9 +187,9 @@ def link_must_be_ordered(blueprint: Blueprint, replication: Replication) -> bool
 
 
 def awaits_signed_upgrade(blueprint: Blueprint, link: Replication) -> bool:
-    """Tell whether a link is too slow, and a signed version orders a faster one."""
+    """Tell whether a link lacks speed or margin, and a signed version orders a faster one."""
     built = blueprint.links.get(frozenset((link.source, link.target)))
-    is_too_slow = link.line is not None and link.line < link.line_needed
+    is_too_slow = link.line is not None and link.line < link.mbps_with_growth
     return is_too_slow and built is not None and built.has_accepted_upgrade
 
 
@@ -186,7 +205,11 @@ def replication_over_link(
     if link_mbps is not None and most is not None and least is not None:
         best, worst = Pace(least, link_mbps), Pace(most, link_mbps)
     points = [sum(vm.points[end] for vm in sent) for end in (0, 1)]
-    needed = _peak_mbps_with_growth(most, growth)
+    usual, on_guess = (
+        max(growth, figure(GROWTH, "growth_percent")),
+        growth_on_assumed_change(growth),
+    )
+    needed = _peak_mbps(known, 1, usual, on_guess)
     return Replication(
         source=source,
         target=target,
@@ -205,7 +228,8 @@ def replication_over_link(
         space_there=(disks + points[0], disks + points[1]),
         assumed=tuple(_assumption_keys(known)),
         records=_CITED,
-        least_needed=_peak_mbps_with_growth(_total_changes(known, 0, 1), growth),
+        least_needed=_peak_mbps(known, 0, usual, on_guess),
+        mbps_with_growth=_peak_mbps(known, 1, usual, usual),
         disks_gb=first_gb,
     )
 
@@ -231,16 +255,21 @@ def _total_changes(sent: Sequence[Sent], amount_end: int, hours_end: int) -> Cha
     return Changes(total, total / sum(amount / hours for amount, hours in amounts))
 
 
-def _peak_mbps_with_growth(changes: Changes | None, stated_growth: int) -> int:
-    """Return the Mbps of the busy hours plus growth, which is at least the recommended one."""
-    if changes is None:
-        return 0
-    growth = max(stated_growth, figure(_GROWTH, "growth_percent"))
-    return -int(-changes.peak_mbps * (_PERCENT + growth) // _PERCENT)
+def _peak_mbps(sent: Sequence[Sent], amount_end: int, on_specified: int, on_assumed: int) -> int:
+    """Return the Mbps of the busy hours, with a percentage of growth on each kind of change."""
+    by_growth: dict[int, list[Sent]] = {}
+    for vm in sent:
+        by_growth.setdefault(on_assumed if vm.is_change_assumed else on_specified, []).append(vm)
+    hundredths = sum(
+        changes.peak_mbps * (_PERCENT + growth)
+        for growth, alike in by_growth.items()
+        if (changes := _total_changes(alike, amount_end, 1))
+    )
+    return -int(-hundredths // _PERCENT)
 
 
 def _assumption_keys(sent: Sequence[Sent]) -> Iterator[str]:
-    if any(vm.copy.changed_gb is None and not vm.copy.changed_percent for vm in sent):
+    if any(vm.is_change_assumed for vm in sent):
         yield "changes-unknown"
     if any(vm.copy.busy_hours is None and vm.busy_hours[1] < vm.busy_hours[0] for vm in sent):
         yield "hours-unknown"

@@ -10,6 +10,7 @@ from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.statements import Statement
+from knowledge.estate.capacity.offsite_restores import sites_of_restores
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.planned_changes import (
@@ -32,6 +33,13 @@ def condition_text(blueprint: Blueprint, condition: Condition, language: str) ->
     """Return what a condition takes for granted, as a noun phrase."""
     if len(group_identical_changes(condition.changes)) > MAX_CHANGES_NAMED:
         return phrase("assessment.proviso.planned.many", language)
+    if condition.proviso is Proviso.RESTORE_HOSTS:
+        places = sites_of_restores(blueprint, condition.sites)
+        if len(places) == len(condition.sites):
+            sites = display_name_for_subjects(
+                blueprint, dict.fromkeys(places.values()), language, "site"
+            )
+            return phrase("assessment.proviso.restore-hosts.at", language, sites=sites)
     values = condition_placeholder_values(blueprint, condition, language)
     return phrase(f"assessment.proviso.{condition.proviso}", language, **values)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from facts.sections.prices import Kind
@@ -37,7 +37,7 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
     entries = [
         _signed_item_text(item, sign, language)
         for sign, items in ((_PLUS, effect.added), (_MINUS, effect.saved))
-        for item in main_items_summed_by_kind(items)
+        for item in _main_items_with_raised_links(items)
         if item.kind not in MINOR_KINDS
     ]
     entries += dict.fromkeys(_exchange_text(item, language) for item in effect.exchanged)
@@ -52,7 +52,7 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
 
 def main_additions_text(added: list[Item], language: str) -> str:
     """List the main items that a fix adds. Its own words already name the upgrades."""
-    items = main_items_summed_by_kind(added)
+    items = _main_items_with_raised_links(added)
     main = (
         item
         for item in items
@@ -62,7 +62,15 @@ def main_additions_text(added: list[Item], language: str) -> str:
     return comma_list((_signed_item_text(item, _PLUS, language) for item in main), language)
 
 
+def _main_items_with_raised_links(items: Sequence[Item]) -> list[Item]:
+    """Keep raised links out of the sums: their speed replaces another, and adds to none."""
+    raised = [item for item in items if item.kind is Kind.LINE and item.change]
+    return [*main_items_summed_by_kind(item for item in items if item not in raised), *raised]
+
+
 def _signed_item_text(item: Item, sign: str, language: str) -> str:
+    if item.kind is Kind.LINE and item.change:
+        return phrase("deciding.order.raised-line", language, sign=sign, mbps=f"{item.count:,}")
     if item.kind is Kind.UPGRADE and item.change:
         name = planned_change_texts_of_item(item, language)[0]
         return phrase("deciding.order.upgrade", language, sign=sign, name=name)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -16,11 +16,15 @@ from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.needed_steps import steps_needed_by
-from knowledge.briefing.load import unordered_backup_bandwidths
 from knowledge.briefing.outcomes.lost_data import workloads_partly_in_offsite_backup
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
+from knowledge.estate.assessment.provisos import Proviso
+from knowledge.estate.capacity.offsite_restores import (
+    sites_of_restores,
+    unordered_backup_bandwidths,
+)
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
 from knowledge.search.lasting_results import cached_across_keeping
@@ -237,6 +241,7 @@ def _choice_text(
     texts = [*consequence_entries(assessed, effect, language, note=note)] if effect else [note]
     if isinstance(decision, kinds.Conditional) and choice.id == CONFIRM:
         texts, effect = [] if choice.is_current else [_how_to_confirm(words, decision)], None
+        texts += _terms_of_restore(words, decision)
     if effect and choice.tried and not choice.withdraws:
         texts = texts if any(texts) else [phrase("plan.settled", language)]
         texts.insert(0, _needed_steps_text(advice, choice, language))
@@ -387,13 +392,22 @@ def _needed_steps_text(advice: Advice, fix: kinds.Choice, language: str) -> str:
 def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:
     condition = decision.condition
     values = condition_placeholder_values(blueprint_of(words.advice), condition, words.language)
-    keys = [f"{condition.proviso}.{'optional' if condition.is_advice else 'advice'}"]
+    key = f"{condition.proviso}.{'optional' if condition.is_advice else 'advice'}"
+    return words.first_existing_decision_phrase(key, **values)
+
+
+def _terms_of_restore(words: _DecisionWriter, decision: kinds.Conditional) -> Iterator[str]:
+    """Yield when, where and how fast replacement hosts have to restore."""
+    condition, blueprint = decision.condition, blueprint_of(words.advice)
+    if condition.proviso is not Proviso.RESTORE_HOSTS:
+        return
     if (hours := common_lead_hours(words.advice, condition)) is not None:
-        keys.insert(0, f"{condition.proviso}.within")
-    texts = [words.first_existing_decision_phrase(*keys, hours=hours, **values)]
-    for key, mbps in unordered_backup_bandwidths(blueprint_of(words.advice), condition).items():
-        texts.append(words.first_existing_decision_phrase(f"restore-hosts.{key}", mbps=f"{mbps:,}"))
-    return join_sentences(texts, words.language)
+        yield words.decision_phrase("restore-hosts.within", hours=hours)
+    if places := sites_of_restores(blueprint, condition.sites):
+        sites = words.name_subjects(dict.fromkeys(places.values()), "site")
+        yield words.decision_phrase("restore-hosts.place", sites=sites)
+    for key, mbps in unordered_backup_bandwidths(blueprint, condition.sites).items():
+        yield words.decision_phrase(f"restore-hosts.{key}", mbps=f"{mbps:,}")
 
 
 def _unanswered_question_text(words: _DecisionWriter, decision: kinds.Unanswered) -> str:

@@ -70,27 +70,6 @@ def test_a_copy_that_nothing_requires_raises_no_link(mbps, place):
     assert ordered(design, "line", "Main") == 0
 
 
-@pytest.mark.parametrize(("days", "status"), [(5, "not-met"), (12, "met")])
-def test_the_link_caps_a_specified_restore_speed(days, status):
-    offsite = {"new_store": "second-site", "restore_mb_s": 500, "lead_hours": 1}
-    design = estate(
-        site={"offsite": offsite},
-        link={"replica_mbps": 100},
-        disaster={"outage": f"{days} d"},
-        **RESTORED,
-    )
-    row = row_of(assess(design), "rto")
-    assert 9 * DAY < row.achieved[1] < 10 * DAY
-    assert row.status == status
-
-
-def test_a_new_link_is_ordered_for_the_restore():
-    design = estate(link={}, disaster={"outage": "6 d"}, **RESTORED)
-    # Three days for the hosts leave 71 hours for 10 TB, which takes 313 Mbps.
-    assert ordered(design, "line", "Main") == 500
-    assert row_of(assess(design), "rto").status == "met"
-
-
 def test_at_a_third_place_the_condition_names_the_wait_and_the_bandwidth():
     (decision,) = listed(estate(disaster={"outage": "6 d"}), "restore-hosts")
     effect = decision["choices"][0]["effect"]

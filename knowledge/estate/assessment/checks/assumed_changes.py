@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
+from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.checks.offsite import azure_replication_links
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.capacity.replica_line import PEAKS, lag_seconds_from_link_backlog
-from knowledge.estate.capacity.replication import Replication
+from knowledge.estate.capacity.replication import Replication, next_sold_mbps
 
 
 def links_with_assumed_load(
@@ -23,12 +24,24 @@ def links_with_assumed_load(
     ]
 
 
-def _lags_in_peaks_at_any_assumed_change(link: Replication) -> bool:
-    """Return whether a link lags in peaks at both the lowest and the highest assumed change.
+def _is_short_at_any_assumed_change(link: Replication) -> bool:
+    """Return whether a link lags, or needs the same upgrade, at both ends of the assumed change.
 
     Stating the daily change would then not help.
     """
+    is_short = link.line is not None and link.line < link.least_needed
+    if is_short and next_sold_mbps(link.least_needed) >= link.line_needed:
+        return True
     return all(pace and pace.verdict == PEAKS for pace in (link.best, link.worst))
+
+
+def _site_whose_backup_may_be_late(blueprint: Blueprint, row: Row) -> str:
+    """Return the site whose off-site backup keeps a row's RPO only at a low daily change."""
+    holder = blueprint.workloads[row.loss_provider or row.workload]
+    copy = blueprint.sites[holder.site].backup.offsite
+    if not (copy and copy.least_age_s and copy.age_s and holder.name in copy.restored):
+        return ""
+    return holder.site if copy.least_age_s <= (row.required or 0) < copy.age_s else ""
 
 
 def mark_rows_with_assumed_change(
@@ -53,9 +66,13 @@ def mark_rows_with_assumed_change(
         ends = tuple(value for _, value in row.values)
         if row.measure is Measure.BANDWIDTH and ends in by_ends:
             link = by_ends[str(ends[0]), str(ends[1])]
-            site = "" if _lags_in_peaks_at_any_assumed_change(link) else link.source
+            site = "" if _is_short_at_any_assumed_change(link) else link.source
             yield replace(row, assumed_change_at=site, least_required=link.least_needed)
         elif in_doubt and (site := lagging.get(row.loss_provider or row.workload, "")):
             yield replace(row, assumed_change_at=site)
+        elif in_doubt and (site := _site_whose_backup_may_be_late(blueprint, row)):
+            reason = Cause.COPY_LAGS if row.reason == Cause.COPY_FALLS_BEHIND else row.reason
+            earlier = Status.NOT_MET, reason, row.required
+            yield replace(row, assumed_change_at=site, facts_in_id=earlier)
         else:
             yield row

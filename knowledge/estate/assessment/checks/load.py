@@ -365,21 +365,38 @@ def bandwidth_row(
         records=("replication-needs-bandwidth-for-the-changes",),
     )
     unsized = (AnswerKey("workload", name, "disk_gb") for name in link.left_out)
-    return _row_with_missing_figures(row, [*unsized, *missing])
+    row = _row_with_missing_figures(row, [*unsized, *missing])
+    if row.status.is_not_met_or_at_risk:
+        return replace(row, facts_in_id=_slow_link_as_in_1_8(blueprint, link))
+    return row
 
 
 def _judge_link_speed(link: Replication) -> tuple[Status, str]:
     """Return the status of a link at its specified speed, and the reason."""
     if link.line is None or link.line_needed <= link.line:
         return Status.MET, Cause.FITS
-    if link.backup_mbps > link.line or (link.best and link.best.verdict == FALLS_BEHIND):
+    if link.least_backup_mbps > link.line or (link.best and link.best.verdict == FALLS_BEHIND):
         return Status.NOT_MET, "line-too-slow"
-    if link.line_needed > link.sending_mbps:
-        return Status.NOT_MET, "line-too-slow-for-restore"
-    if link.sending_mbps - link.backup_mbps <= link.line:
-        return Status.AT_RISK, "line-without-room-for-backup"
+    if link.worst and link.worst.verdict != KEEPS_UP:
+        return Status.AT_RISK, "line-behind-in-peaks"
+    if link.worst and link.worst.changes.peak_mbps + link.backup_mbps <= link.line:
+        return Status.AT_RISK, "line-without-growth"
+    return Status.AT_RISK, "line-without-room-for-backup"
+
+
+def _slow_link_as_in_1_8(blueprint: Blueprint, link: Replication) -> tuple[Status, str, int]:
+    """Return the facts for the id of a link's miss. That release counted growth and restores."""
+    copy = blueprint.sites[link.source].backup.offsite if link.backup_mbps else None
+    backup, restore = (copy.send_mbps_with_growth, copy.restore_mbps) if copy else (0, 0)
+    line, needed = link.line or 0, max(link.mbps_with_growth, restore)
+    if backup > line or (link.best and link.best.verdict == FALLS_BEHIND):
+        return Status.NOT_MET, "line-too-slow", needed
+    if restore > link.mbps_with_growth:
+        return Status.NOT_MET, "line-too-slow-for-restore", needed
+    if needed - backup <= line:
+        return Status.AT_RISK, "line-without-room-for-backup", needed
     keeps_up = link.worst and link.worst.verdict == KEEPS_UP
-    return Status.AT_RISK, "line-without-growth" if keeps_up else "line-behind-in-peaks"
+    return Status.AT_RISK, "line-without-growth" if keeps_up else "line-behind-in-peaks", needed
 
 
 def _supply_as_span(offered: int | None) -> Span | None:

@@ -29,7 +29,11 @@ from knowledge.estate.capacity.offsite_restores import (
 )
 from knowledge.estate.capacity.replica_changes import data_sent_to_copy
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
-from knowledge.estate.capacity.replication import Replication, replication_over_link, speed_to_order
+from knowledge.estate.capacity.replication import (
+    Replication,
+    replication_over_link,
+    speed_for_traffic,
+)
 from knowledge.estate.capacity.restore_schedule import MAX_NAMED as MAX_NAMED
 from knowledge.estate.capacity.restore_schedule import RESTORE_TIME as RESTORE_TIME
 from knowledge.estate.capacity.restore_schedule import Slot, restore_seconds_range
@@ -218,10 +222,11 @@ def _offsite_restore_recoveries(
 
 def _loss_of_restore(copy: OffsiteCopy, backup: OffsiteBackup | None) -> Span:
     age = copy.interval_s or copy.backup_interval_s or figure(RESTORE_TIME, "shortest_loss_s")
+    least = (backup.least_age_s if backup else None) or age
     if backup and backup.falls_behind:
-        return age, inf
+        return least, inf
     # An age of one interval has left out the transfer, which may take another.
-    return age, 2 * age if copy.interval_s == copy.backup_interval_s else age
+    return least, 2 * age if copy.interval_s == copy.backup_interval_s else age
 
 
 def _open_questions_on_backup_age(copy: OffsiteCopy) -> Iterator[str]:
@@ -240,7 +245,7 @@ def _replication_to_azure(blueprint: Blueprint, site: str, protected: _Protected
     link = replication_over_link(
         site, "Azure", protected[0][1].mbps, sent, blueprint.max_growth_percent_at(site)
     )
-    return replace(link, sold_mbps=speed_to_order(blueprint, link.line_needed, site))
+    return replace(link, sold_mbps=speed_for_traffic(blueprint, link))
 
 
 def _azure_failover_recoveries(

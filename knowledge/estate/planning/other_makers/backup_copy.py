@@ -15,6 +15,7 @@ from facts.sections.prices import Kind
 from facts.versions.earlier_defaults import quantity_in_earlier_order
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.backup import (
+    HOST_TIME,
     HOUR_S,
     INTERVAL,
     LEAD_TIME,
@@ -24,12 +25,14 @@ from knowledge.estate.blueprint.backup import (
     SECOND_SITE,
     OffsiteBackup,
 )
+from knowledge.estate.blueprint.cable_plan import port_speed_question_id
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, Ownership, Place, place_of_site
 from knowledge.estate.capacity.backup_store import (
     BITS,
     PORTS,
     PROPOSAL,
+    CopyMbps,
     backup_copy_mbps,
     restore_rate_with_margin,
     throughput_with_margin,
@@ -100,7 +103,7 @@ def _with_copies(blueprint: Blueprint, copies: Mapping[str, OffsiteBackup]) -> B
 def _build_offsite_backup(blueprint: Blueprint, advice: Advice, site: str) -> OffsiteBackup | None:
     answers = resolved_answers_of(advice).sites[site]
     if place := _place_of_new_storage(blueprint, advice, site):
-        return new_offsite_backup(blueprint, site, answers, place)
+        return _limited_by_ports(advice, new_offsite_backup(blueprint, site, answers, place))
     copy = _offsite_backup_as_specified(blueprint, site, answers)
     if answers[OFFSITE_BACKUP].value != "yes" and not copy.restored:
         return None
@@ -135,7 +138,7 @@ def _specified_seconds(answers: _Answers, question: str) -> int | None:
 def _offsite_backup_as_specified(
     blueprint: Blueprint, site: str, answers: _Answers
 ) -> OffsiteBackup:
-    age_s = _specified_seconds(answers, AGE)
+    age_s, lead_s = _specified_seconds(answers, AGE), _specified_seconds(answers, LEAD_TIME)
     return OffsiteBackup(
         place=THIRD_PLACE,
         state=Ownership.OWNED,
@@ -143,7 +146,7 @@ def _offsite_backup_as_specified(
         # A copy is no newer than its backup.
         age_s=age_s and max(age_s, _specified_seconds(answers, INTERVAL) or 0),
         restore_mb_s=stated_number_or_none(answers[THROUGHPUT].value),
-        lead_s=_specified_seconds(answers, LEAD_TIME),
+        lead_s=lead_s and max(lead_s, _specified_seconds(answers, HOST_TIME) or 0),
     )
 
 
@@ -159,10 +162,10 @@ def new_offsite_backup(
         copy,
         place=place,
         state=Ownership.NEW,
-        send_mbps=backup_copy_mbps(blueprint, site),
         lacks_second_site=answers[NEW_STORE].value == SECOND_SITE and not place.site,
         keeps_history=any(reach not in (None, "latest") for reach in reaches),
     )
+    copy = _with_bandwidth(copy, backup_copy_mbps(blueprint, site))
     copy = _with_schedule(copy, blueprint, site, answers)
     return _with_restore_figures(copy, blueprint, site, answers) if copy.restored else copy
 
@@ -205,14 +208,21 @@ def _with_schedule(
     leaves_no_time = interval_s >= target_s and interval_s > HOUR_S
     if leaves_no_time:  # no bandwidth would keep the target
         transfer_s = interval_s
-    copy = replace(
-        copy,
-        interval_s=interval_s,
-        send_mbps=ceil(backup_copy_mbps(blueprint, site, interval_s) * interval_s / transfer_s),
-    )
+    rates = backup_copy_mbps(blueprint, site, interval_s)
+    in_time = CopyMbps(*(ceil(mbps * interval_s / transfer_s) for mbps in rates))
+    copy = _with_bandwidth(replace(copy, interval_s=interval_s), in_time)
     if answers[AGE].value in _NOT_SPECIFIED:
         return replace(copy, age_s=interval_s + transfer_s, proposed=copy.proposed | {AGE})
     return replace(copy, age_s=interval_s + transfer_s) if copy.age_s and leaves_no_time else copy
+
+
+def _with_bandwidth(copy: OffsiteBackup, mbps: CopyMbps) -> OffsiteBackup:
+    return replace(
+        copy,
+        send_mbps=mbps.needed,
+        least_send_mbps=mbps.least,
+        send_mbps_with_growth=mbps.with_growth,
+    )
 
 
 def _with_restore_figures(
@@ -220,9 +230,12 @@ def _with_restore_figures(
 ) -> OffsiteBackup:
     """Add the wait for replacement hosts, and the speed of a restore that meets the RTOs."""
     due = disaster_recovery_deadlines(blueprint)
-    allowed_s = seconds_allowed_for_replacement_hosts(min(due[name] for name in copy.restored))
-    if allowed_s and answers[LEAD_TIME].value in BLANKS:
-        copy = replace(copy, lead_s=allowed_s, proposed=copy.proposed | {LEAD_TIME})
+    rto = min(due[name] for name in copy.restored)
+    allowed_s = seconds_allowed_for_replacement_hosts(rto) or 0
+    # Replacing all hosts is no quicker than replacing one, but may well take longer.
+    host_s = _specified_seconds(answers, HOST_TIME) or 0
+    if (allowed_s or host_s >= rto) and answers[LEAD_TIME].value in BLANKS:
+        copy = replace(copy, lead_s=max(allowed_s, host_s), proposed=copy.proposed | {LEAD_TIME})
     if copy.lead_s is None:
         return copy
     needed = offsite_restore_throughput_needed(blueprint, site, copy.lead_s) or 0
@@ -233,20 +246,39 @@ def _with_restore_figures(
     return replace(copy, restore_mbps=needed * BITS)
 
 
+def _limited_by_ports(advice: Advice, copy: OffsiteBackup) -> OffsiteBackup:
+    """Return a copy with the restore speed that a slow network at its second site allows."""
+    if not (copy.place.site and copy.restore_mb_s):
+        return copy
+    answers = resolved_answers_of(advice).sites[copy.place.site]
+    if answers[port_speed_question_id(answers)].value != "below-10":
+        return copy
+    return replace(copy, restore_mb_s=min(copy.restore_mb_s, figure(PORTS, "ordinary_mb_s")))
+
+
 def _limited_by_link(blueprint: Blueprint, copy: OffsiteBackup, link: Replication) -> OffsiteBackup:
-    """Return a copy at another site with the age and the restore speed that its link allows."""
+    """Return a copy at another site with the age that its link allows."""
     mbps = link.line or link.sold_mbps
     if not mbps:
         return copy
-    age_s = copy.age_s
-    if age_s and copy.interval_s:
-        window_s = min(copy.interval_s, age_s - copy.interval_s) or copy.interval_s
-        # On a full link, the copy gets its share of the bandwidth.
-        transfer_s = window_s * link.sending_mbps / mbps
-        age_s = max(age_s, copy.interval_s + ceil(transfer_s / HOUR_S) * HOUR_S)
-    rate = copy.restore_mb_s and min(copy.restore_mb_s, max(1, mbps // BITS))
-    falls_behind = backup_copy_mbps(blueprint, link.source) > throughput_with_margin(mbps)
-    return replace(copy, age_s=age_s, restore_mb_s=rate, falls_behind=falls_behind)
+    if link.line_needed <= mbps:
+        return replace(copy, age_s=_age_on_link(copy, link.line_needed, mbps))
+    # Only a link that carries the high end today is excused from growth.
+    daily_mbps = backup_copy_mbps(blueprint, link.source).with_growth
+    return replace(
+        copy,
+        age_s=_age_on_link(copy, link.mbps_with_growth, mbps),
+        least_age_s=_age_on_link(copy, link.least_needed, mbps),
+        falls_behind=daily_mbps > throughput_with_margin(mbps),
+    )
+
+
+def _age_on_link(copy: OffsiteBackup, needed_mbps: int, mbps: int) -> int | None:
+    """Return how old a copy gets. On a full link, it has its share of the bandwidth."""
+    if not (copy.age_s and copy.interval_s):
+        return copy.age_s
+    window_s = min(copy.interval_s, copy.age_s - copy.interval_s) or copy.interval_s
+    return max(copy.age_s, copy.interval_s + ceil(window_s * needed_mbps / mbps / HOUR_S) * HOUR_S)
 
 
 def has_backups(blueprint: Blueprint, site: str) -> bool:
