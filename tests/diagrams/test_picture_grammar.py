@@ -353,7 +353,7 @@ def test_the_clusters_of_a_site_share_one_line_one_speed_and_one_loss():
     check(picture.assessment)
     canvas = picture.canvas()
     assert picture.page_title(0).startswith("Far")
-    assert (len(parts(canvas, "cluster")), words(canvas, "line")) == (3, ["WAN", "shared"])
+    assert (len(parts(canvas, "cluster")), words(canvas, "line")) == (3, ["10 Mbps", "shared"])
     assert {
         card.speed for card in picture.topology.cards.values() if card.link_end_name == "Main"
     } == {"25 GbE"}

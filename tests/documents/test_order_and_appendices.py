@@ -54,8 +54,8 @@ def parts():
 def test_lines_are_counted_and_their_speeds_are_not_added_up():
     (line,) = (row for row in order(text()) if row["Item"] == "WAN link for replication")
     assert (line["Quantity"], line["Where"]) == ("2", "1 each at Cardiff and Exeter")
-    assert rows(text(), "Resource")[-1]["Needed"] == "2 to 12 Mbps"
-    assert line["Specification"] == "20 Mbps (daily change assumed), to Swindon"
+    assert rows(text(), "Resource")[-1]["Needed"] == "1 to 9 Mbps"
+    assert line["Specification"] == "10 Mbps, to Swindon"
     assert "2 WAN links for replication" in chapter(text(), "1. Summary")
 
 

@@ -200,7 +200,7 @@ def _items_by_kind(order: Iterable[Item]) -> dict[tuple[object, ...], list[Item]
             (
                 item.kind,
                 item.of if item.kind in licences else "",
-                item.change if item.kind is Kind.UPGRADE else None,
+                item.change if item.kind in (Kind.UPGRADE, Kind.LINE) else None,
             ),
             item,
         )

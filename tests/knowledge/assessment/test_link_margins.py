@@ -134,7 +134,8 @@ def test_a_confirmed_restore_keeps_its_terms_and_reopens_for_a_higher_sold_speed
     text, key = report(assess(design)), about(design, "restore-hosts").id
     for term in ("within 24 h", "1,280 Mbps", "at Far is restored there", "room, power"):
         assert term in text
-    assert "confirmed_mbps: 2000" in (stored := write(design))
+    stored = write(design)
+    assert "confirmed_mbps: 2000" in stored
     assert parse(stored.replace("mbps: 2000", "mbps: fast")).problems
     larger, doubled = (parse(stored.replace(str(TEN_TB), gb)).design for gb in ("12000", "20000"))
     assert about(larger, "restore-hosts").is_made
@@ -150,7 +151,7 @@ def test_a_confirmation_of_1_8_holds_at_any_speed():
 
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("site", [{}, AT_FAR])
-def test_a_tiny_second_site_gets_ports_for_the_restore(site):
+def test_the_ports_proposed_for_a_tiny_second_site_fail_no_restore(site):
     shop = REPLICATED | {"name": "Shop", "disk_gb": 100}
     assert assess(estate(None, RESTORED, site, more=[shop])).assessment.status == "met"
 

@@ -71,7 +71,8 @@ def mark_rows_with_assumed_change(
         elif in_doubt and (site := lagging.get(row.loss_provider or row.workload, "")):
             yield replace(row, assumed_change_at=site)
         elif in_doubt and (site := _site_whose_backup_may_be_late(blueprint, row)):
-            reason = Cause.COPY_LAGS if row.reason == Cause.COPY_FALLS_BEHIND else row.reason
+            lags = Cause.PROVIDER_LOSES_DATA if row.loss_provider else Cause.COPY_LAGS
+            reason = lags if row.reason == Cause.COPY_FALLS_BEHIND else row.reason
             earlier = Status.NOT_MET, reason, row.required
             yield replace(row, assumed_change_at=site, facts_in_id=earlier)
         else:

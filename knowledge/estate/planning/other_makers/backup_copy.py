@@ -250,8 +250,11 @@ def _limited_by_ports(advice: Advice, copy: OffsiteBackup) -> OffsiteBackup:
     """Return a copy with the restore speed that a slow network at its second site allows."""
     if not (copy.place.site and copy.restore_mb_s):
         return copy
-    answers = resolved_answers_of(advice).sites[copy.place.site]
-    if answers[port_speed_question_id(answers)].value != "below-10":
+    site = advice.design.site(copy.place.site)
+    question = port_speed_question_id(resolved_answers_of(advice).sites[site.name])
+    # Ports that we propose serve that site's own hosts; the condition names what new ones need.
+    is_proposed = question in advice.design.proposed.get(f"site:{site.name}", {})
+    if is_proposed or site.as_specified.answers.get(question) != "below-10":
         return copy
     return replace(copy, restore_mb_s=min(copy.restore_mb_s, figure(PORTS, "ordinary_mb_s")))
 

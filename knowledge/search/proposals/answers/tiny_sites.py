@@ -82,12 +82,9 @@ def _has_link_faster_than_1_gbps(blueprint: Blueprint, site: str) -> bool:
 
 
 def _backup_restores_faster_than_1_gbps(blueprint: Blueprint, site: str) -> bool:
-    """Return whether any backup kept at a site restores faster than 1 Gbps ports can carry."""
+    """Return whether the site's backup store restores faster than 1 Gbps ports can carry."""
     backup = blueprint.sites[site].backup
-    copies = (own.backup.offsite for own in blueprint.sites.values())
-    rates = [copy.restore_mb_s for copy in copies if copy and copy.place.site == site]
-    rates += [backup.restore_mb_s] if backup.store else []
-    return any((rate or 0) > figure(PORTS, "ordinary_mb_s") for rate in rates)
+    return bool(backup.store) and (backup.restore_mb_s or 0) > figure(PORTS, "ordinary_mb_s")
 
 
 def is_tiny_site(design: Design, site: Entity) -> bool:
