@@ -97,8 +97,10 @@ def test_a_firm_miss_holds_at_the_low_end_and_an_ordered_link_is_met(seed):
 
 
 def test_measuring_is_not_advised_where_it_cannot_change_the_upgrade():
-    # 300 GB need 1 to 9 Mbps and their backup 1, so 10 Mbps are bought either way.
-    row = rows_of(estate(1, REPLICATED | {"disk_gb": 300}, AT_FAR))["bandwidth"]
+    # 600 GiB in 8 hours need 233 Mbps with growth, and the small VM adds at most 3.
+    measured = REPLICATED | {"second_copy": {"changed_gb": 600}}
+    small = REPLICATED | {"name": "Small", "disk_gb": 80}
+    row = rows_of(estate(200, measured, more=[small]))["bandwidth"]
     assert (row.status, row.assumed_change_at) == ("at-risk", "")
 
 

@@ -147,7 +147,7 @@ def test_a_line_is_ordered_or_missing_but_never_both(changes, ordered):
 def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(language):
     result = judged("hospital")
     assessment, line = result.assessment, rows_of(result, "normal-operation", "bandwidth")[""]
-    span, assumption = {"en": ("98 to 974", "1 to 10 %"), "ja": ("98～974", "1～10 %")}[language]
+    span, assumption = {"en": ("75 to 749", "1 to 10 %"), "ja": ("75～749", "1～10 %")}[language]
     assert (line.status, line.is_at_risk_from_assumed_daily_change) == ("at-risk", True)
     assert assumption in design_verdict_with_sources(assessment, language)
     # The stated line is ordered anew only when its cure is taken.
@@ -156,7 +156,7 @@ def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(langua
     assert span in text
     assert any(MAIN in row and assumption in row and "Mbps" not in row for row in text.split("\n"))
     marks = (span, phrase("assessment.cure.state-change", language, site=MAIN))
-    bare = [row for row in text.split("\n") if "974" in row and not any(m in row for m in marks)]
+    bare = [row for row in text.split("\n") if "749" in row and not any(m in row for m in marks)]
     assert not bare
 
 

@@ -146,7 +146,7 @@ def test_a_controllers_own_retention_is_judged():
 
 def test_an_open_line_to_azure_is_ordered():
     result = judged("azure-line")
-    assert ordered(result, "line") == {"本社": 30}  # 26 Mbps, rounded up
+    assert ordered(result, "line") == {"本社": 20}  # the high end today
     assert is_plainly_met(result)
 
 

@@ -30,9 +30,10 @@ def _is_short_at_any_assumed_change(link: Replication) -> bool:
     Stating the daily change would then not help.
     """
     is_short = link.line is not None and link.line < link.least_needed
-    if is_short and next_sold_mbps(link.least_needed) >= link.line_needed:
+    verdicts = {pace.verdict for pace in (link.best, link.worst) if pace}
+    if is_short and len(verdicts) <= 1 and next_sold_mbps(link.least_needed) >= link.line_needed:
         return True
-    return all(pace and pace.verdict == PEAKS for pace in (link.best, link.worst))
+    return verdicts == {PEAKS}
 
 
 def _site_whose_backup_may_be_late(blueprint: Blueprint, row: Row) -> str:
