@@ -1,10 +1,10 @@
 """No margin is stacked on an assumed change, and no restore crosses a link. Model-labelled."""
 
+import json
 import random
 from pathlib import Path
 
 import pytest
-import yaml
 
 from facts.design_file import parse, write
 from hyperv_ha_advisor import assess, choose, report
@@ -36,7 +36,7 @@ def estate(mbps, system, site=(), far=(), more=()):
             vm | {"processors": 2, "memory": 8, "disk_gb": TEN_TB} | own for own in (system, *more)
         ],
     }
-    loaded = parse(yaml.safe_dump(whole))
+    loaded = parse(json.dumps(whole))
     assert not loaded.problems
     return loaded.design
 
