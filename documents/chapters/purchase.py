@@ -13,6 +13,7 @@ from facts.files.disk_space import terabytes_if_round_figure
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, unit_price_for_code
 from knowledge.briefing.subjects.premises import sql_cores_to_order_with_assurance
+from knowledge.briefing.subjects.unordered_backup import unordered_backup_parts
 from knowledge.estate.assessment.backup_notes import backup_notes
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
 from knowledge.estate.assessment.ordering.item import Item, merge_equal_items
@@ -30,7 +31,7 @@ from knowledge.search.proposals.candidates import (
 )
 from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.briefing.assumptions import cores_by_edition_text
-from knowledge.text.estate.machine_sets import names_for_cell
+from knowledge.text.estate.machine_sets import join_names_with_and, names_for_cell
 from knowledge.text.estate.order import (
     format_money,
     has_placeholder_quantity,
@@ -74,7 +75,7 @@ def purchase_summary_paragraph(context: Context) -> str:
     texts = [
         context.with_section_reference(context.text("front_page.buy.items", what=what), "order")
     ]
-    texts.append(_total_price_text(context))
+    texts += (_total_price_text(context), unordered_backup_sentence(context))
     texts += map(escape, order_caveat_sentences(context.assessment, language))
     if len(context.sites) <= 1:
         notes = hardware_notes(context.assessment, context.sites[0])
@@ -97,6 +98,20 @@ def purchase_summary_paragraph(context: Context) -> str:
                 context.text("report.buy.adapters", site=escape(site), there=there, adapters=needed)
             )
     return context.join_sentences([*texts, _gb_to_tb_conversion_note(context)])
+
+
+def unordered_backup_sentence(context: Context) -> str:
+    """Return which parts of the backup are not in the order; empty if none is lacking."""
+    parts = [
+        context.with_subject_in_parentheses(
+            context.text(f"front_page.buy.without.{part}"),
+            context.display_names(sites, "site") if sites else "",
+        )
+        for part, sites in unordered_backup_parts(context.advice).items()
+    ]
+    if not parts:
+        return ""
+    return context.text("front_page.buy.without", what=join_names_with_and(parts, context.language))
 
 
 def _saving_by_assurance_sentence(context: Context) -> str:

@@ -34,8 +34,8 @@
   label: {en: "Off-site backup", ja: "遠隔地バックアップ"}
   title: {en: "Is a copy of the backups kept away from this site?", ja: "バックアップのコピーを、このサイトから離れた場所に保管しますか"}
   help:
-    en: "If so, workloads that can wait are restored from it after the loss of the site."
-    ja: "保管する場合、復旧を急がないワークロードは、サイトの被災後にそのバックアップから復元します。"
+    en: "If so, workloads without a replica are restored from it after the loss of the site."
+    ja: "保管する場合、レプリカのないワークロードは、サイトの被災後にそのバックアップから復元します。"
 - id: offsite.backup_hours
   states: backup
   kind: count

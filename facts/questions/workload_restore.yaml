@@ -57,6 +57,18 @@
   help:
     en: "A restore then loses only this interval, and takes longer because the logs are applied. For SQL Server with a new backup repository, it is proposed where the RPO needs it. With log shipping, give the longer interval of its backup and copy jobs; for new jobs it is proposed."
     ja: "復元時のデータ損失はこの間隔までに収まり、ログの適用の分だけ復元時間が延びます。SQL Server でバックアップ保存先が新規の場合は、RPO に応じて提案します。ログ配布では、バックアップ ジョブとコピー ジョブのうち、長い方の間隔を入力します。新規のログ配布で未指定の場合は提案します。"
+- id: backup.method
+  states: workload
+  kind: word
+  rare: true
+  unknown: false
+  words: {in-guests: {en: Inside the guests, ja: ゲスト OS 内}, not-stated: {en: Not specified, ja: 未指定}}
+  default: not-stated
+  label: {en: "Backup of this system", ja: "このシステムのバックアップ"}
+  title: {en: "Is this system backed up inside the guests?", ja: "このシステムは、ゲスト OS 内でバックアップしますか"}
+  help:
+    en: "This is an exception at a site that backs up its VMs from the hosts. If empty, it is proposed where a required restore needs it."
+    ja: "ホスト側からバックアップするサイトで、このシステムだけを例外にします。空欄の場合、復元の要件を満たすために必要であれば提案します。"
 - id: backup.server
   states: workload
   kind: word

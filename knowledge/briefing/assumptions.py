@@ -65,7 +65,6 @@ class Premise(StrEnum):
     NLB = "nlb"
     SESSIONS_END = "sessions-end"
     OUTSIDE_BROKER = "outside-broker"
-    REPOSITORY_NOT_ORDERED = "repository-not-ordered"
 
 
 @dataclass(frozen=True, slots=True)
@@ -386,14 +385,10 @@ def _should_list_default_used_by_rule(
 
 
 def _backup_method_assumptions(advice: Advice) -> Iterator[_Found]:
-    items = assessment_of(advice).order_items
-    with_new_repository = {item.site for item in items if item.kind is Kind.BACKUP_STORE}
     for site in sorted(blueprint_of(advice).workloads_by_site):
         answer = resolved_answers_of(advice).sites[site]["machine_backup"]
         if answer.status == ASSUMED and not answer.proposed:
             yield Affects.BACKUP, Default(answer.question.id, answer.value), "site", site
-            if site not in with_new_repository:
-                yield Affects.BACKUP, Premise.REPOSITORY_NOT_ORDERED, "site", site
 
 
 def _iscsi_and_isolation_assumptions(advice: Advice) -> Iterator[_Found]:

@@ -11,7 +11,10 @@ from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.briefing.systems import Method, has_stateless_standby, local_protection_method
-from knowledge.estate.assessment.corruption.coverage import is_backed_up_offsite
+from knowledge.estate.assessment.corruption.coverage import (
+    is_backed_up_offsite,
+    offsite_backup_holding,
+)
 from knowledge.estate.assessment.failures.recovery_work import StartupWork, startup_work_by_workload
 from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.failures.ways import Incident, Way
@@ -39,6 +42,7 @@ class Safeguard(StrEnum):
     PARTNERS_IN_BOTH_PLACES = "both-places"
     PEERS = "peers"
     """Controllers of its domain run at another site, so it is copied nowhere."""
+    PARTIAL_BACKUP = "partial-backup"
     UNASSESSED_BACKUP = "backup"
     COPY_AT_SAME_SITE = "same-site"
     NOTHING = "nothing"
@@ -305,7 +309,8 @@ def _safeguards_against_site_loss(blueprint: Blueprint, workload: Workload) -> I
 
 def _safeguard_without_remote_copy(blueprint: Blueprint, workload: Workload) -> Safeguard:
     if is_backed_up_offsite(blueprint, workload):
-        return Safeguard.UNASSESSED_BACKUP
+        is_whole = offsite_backup_holding(blueprint, workload)
+        return Safeguard.UNASSESSED_BACKUP if is_whole else Safeguard.PARTIAL_BACKUP
     return (
         Safeguard.COPY_AT_SAME_SITE
         if _has_copy_other_than_local_standby(workload)

@@ -56,6 +56,10 @@ buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive
 buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
+buy.without: {en: "Not in the order: {what}.", ja: "{what}は、調達品に含まない。"}
+buy.without.software: {en: "backup software", ja: "バックアップ ソフトウェア"}
+buy.without.repository: {en: "an on-site backup repository", ja: "サイト内のバックアップ保存先"}
+buy.without.copy: {en: "an off-site backup", ja: "遠隔地バックアップ"}
 buy.unsized: {en: "The sizes of the VMs are not specified, so servers and storage cannot be sized yet.", ja: "仮想マシンのサイズが未指定のため、サーバーとストレージの仕様は未確定である。"}
 buy.provisional: {en: "The number of hosts and their licences are provisional until the memory of every VM is known.", ja: "ホストの台数とライセンス数は、すべての仮想マシンのメモリ容量が分かるまでの暫定値である。"}
 buy.fewer: {en: "If the VMs need at most {gb} GB in all, {hosts} hosts may do.", ja: "メモリの合計が {gb} GB 以下であれば、ホスト {hosts} 台で構成できる見込みである。"}

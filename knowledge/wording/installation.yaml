@@ -160,6 +160,10 @@ shared-backup: {en: "Backup of shared data", ja: "共有データのバックア
 shared-backup.step: {en: "Back up the shared data inside the guests, by a job that follows the active node.", ja: "共有データは、アクティブなノードに追従するジョブで、ゲスト OS 内からバックアップします。"}
 shared-backup.test: {en: "Restore some of the shared data to another location.", ja: "共有データの一部を別の場所へ復元"}
 shared-backup.expected: {en: "The data can be used.", ja: "データを利用可能"}
+guest-backup: {en: "Backup inside the guests", ja: "ゲスト OS 内のバックアップ"}
+guest-backup.step: {en: "Install the backup agent in each guest, and back up the operating system and the application with it.", ja: "各ゲストにバックアップ エージェントを導入し、OS とアプリケーションをバックアップします。"}
+guest-backup.test: {en: "Restore the system into an isolated network.", ja: "システムを隔離したネットワークへ復元"}
+guest-backup.expected: {en: "The application starts with its data.", ja: "アプリケーションが起動し、データを利用可能"}
 backup-copy: {en: "Copy job of the off-site backup", ja: "遠隔地バックアップのコピー ジョブ"}
 backup-copy.step: {en: "Create an encrypted copy job that starts when a backup ends, with an alert on failure. Keep the catalogue and keys off site too.", ja: "バックアップの完了後に開始するコピー ジョブを作成し、暗号化と失敗時の通知を設定します。カタログとキーも遠隔地に保管します。"}
 backup-copy.test: {en: "Just before a copy ends, read the age of the latest complete one.", ja: "コピーの完了直前に、完了済みの最新のコピーの取得時刻を確認"}

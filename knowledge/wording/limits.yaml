@@ -61,7 +61,6 @@ stretched-subnets: {en: "The subnets of the VMs span both locations.", ja: "仮�
 nlb: {en: "The load is balanced by NLB, which is deprecated from Windows Server 2025.", ja: "負荷分散には NLB (Windows Server 2025 以降は非推奨) を使用する。"}
 sessions-end: {en: "It is acceptable that sessions on a failed host end and unsaved work is lost.", ja: "障害が発生したホスト上のセッションが終了し、未保存の作業内容が失われることを許容する。"}
 outside-broker: {en: "Users reconnect through an RD Connection Broker, which this design does not include.", ja: "再接続に必要な RD 接続ブローカーは、別途用意する。"}
-repository-not-ordered: {en: "The on-site backup repository is not in the order list.", ja: "サイト内のバックアップ保存先は、調達品に含まない。"}
 free-ports: {en: "There are {switches} existing Ethernet switches, with a total of {ports} free.", ja: "既設のイーサネット スイッチは {switches} 台あり、合計で{ports}の空きがある。"}
 free-ports.one: {en: "The existing Ethernet switch has {ports} free.", ja: "既設のイーサネット スイッチには、{ports}の空きがある。"}
 ports: {en: "{n} ports at {speed}", ja: "{speed} × {n} ポート"}

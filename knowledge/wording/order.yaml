@@ -14,7 +14,7 @@ total: {en: "Total at the prices entered: {total}.", ja: "入力された単価�
 total-so-far: {en: "The items that have a price come to {total}; the others are not priced yet.", ja: "単価のある品目の小計は{total}である。その他の品目は、単価が未定である。"}
 total-incomplete: {en: "The priced items come to {total}. For a total, and for the ranking, these still need a price: {items}.", ja: "単価のある品目の小計は{total}である。合計の算出と構成案の順位付けには、次の品目の単価が必要である: {items}。"}
 unconfirmed: {en: "{mark} Could not be confirmed in Microsoft's own terms. Have the reseller confirm it before ordering.", ja: "{mark} Microsoft の製品条項では確認できていない。発注前に販売店に確認すること。"}
-not-covered: {en: "Not included: client access licences (CALs), other software, certificates, boot drives, uplinks, cables, racks, power, and support contracts that are not listed.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、証明書、起動用ドライブ、アップリンク、ケーブル、ラック、電源、記載のない保守契約は含まない。"}
+not-covered: {en: "Not included: client access licences (CALs), other software, a backup server, certificates, boot drives, uplinks, cables, racks, power, and support contracts that are not listed.", ja: "クライアント アクセス ライセンス (CAL)、その他のソフトウェア、バックアップ サーバー、証明書、起動用ドライブ、アップリンク、ケーブル、ラック、電源、記載のない保守契約は含まない。"}
 column.site: {en: "Site", ja: "サイト"}
 column.item: {en: "Item", ja: "品目"}
 column.to-configure: {en: "To configure", ja: "設定するもの"}
@@ -324,7 +324,7 @@ note.backup.estimate: {en: "The backup repository's capacity is an estimate, wit
 note.backup.change: {en: "Where it is not specified, the daily change is taken as {percent} %, and as {database} % for databases; measure it before ordering.", ja: "1 日の変更量は、記入がない場合 {percent}%、データベースでは {database}% と仮定する。発注前に実測して確認する。"}
 note.backup.longer: {en: "For {names}, monthly and yearly full backups are kept for {days} days.", ja: "{names}は、月次と年次のフル バックアップで{days}日前までの世代を保持する。"}
 note.backup.left-out: {en: "The repository has no room for {names}, for which no restore is required.", ja: "{names}は復元の対象外のため、容量に含まない。"}
-note.backup.apart: {en: "Keep the repository and the backup server outside the hosts and their storage, with accounts of their own. The backup software and its server are not on the order list.", ja: "保存先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。バックアップ ソフトウェアとそのサーバーは、調達品に含まない。"}
+note.backup.apart: {en: "Keep the repository and the backup server outside the hosts and their storage, with accounts of their own.", ja: "保存先とバックアップ サーバーは、ホストとそのストレージの外部に置き、専用のアカウントで管理する。"}
 note.backup.rate: {en: "The proposed throughput is what the RTOs need plus {margin} %, and at least {least} MB/s. Confirm it by a timed restore.", ja: "提案する復元速度は、RTO の達成に必要な値に {margin}% を加えたもので、{least} MB/s を下限とする。復元の所要時間を実測して確認する。"}
 note.backup.lost-with-site: {en: "The repository is lost with the site, and no copy of it is kept elsewhere.", ja: "保存先はサイトの被災時に失われ、遠隔地のコピーもない。"}
 note.backup.copy: {en: "The backups are copied to new storage at {site}, outside its hosts.", ja: "バックアップは、{site}に新設する専用の保存先へコピーする。"}

@@ -119,7 +119,8 @@ assumed.cluster_aware.no: {en: "The application has no support for failover clus
 assumed.stateful.yes: {en: "The applications are stateful, so load balancing cannot replace a restart.", ja: "アプリケーションはステートフルのため、負荷分散だけでは代替できない。"}
 assumed.stateful.no: {en: "The servers are stateless, so only their dependencies can lose data.", ja: "サーバーはステートレスのため、データ損失は依存先のシステムの分だけを計上する。"}
 assumed.shared-in-guests: {en: "The exception is the shared data of {whom}, which is backed up inside the guests.", ja: "ただし、{whom}の共有データは、ゲスト OS 内でバックアップする。"}
-assumed.machine_backup.from-host: {en: "A backup product, which is not part of this design, backs up the VMs from the hosts.", ja: "仮想マシンは、別途用意するバックアップ製品でホスト側からバックアップする。"}
+assumed.in-guests: {en: "For {whom}, it runs inside the guests.", ja: "{whom}は、ゲスト OS 内でバックアップする。"}
+assumed.machine_backup.from-host: {en: "A backup product backs up the VMs from the hosts.", ja: "仮想マシンは、バックアップ製品でホスト側からバックアップする。"}
 assumed.offsite.no: {en: "No cloud service or off-site backup is used beyond those in this document.", ja: "本書に記載したもののほかに、クラウドや遠隔地バックアップは使用しない。"}
 assumed.vmm.no: {en: "Virtual Machine Manager does not manage the hosts.", ja: "ホストの管理に VMM は使用しない。"}
 assumed.environment.production: {en: "This is a production environment.", ja: "本番環境である。"}

@@ -195,4 +195,5 @@ why.log-backups-shorten-the-loss: {en: "A restore reaches the last log backup.",
 in-guests: {en: inside the guests, ja: ゲスト OS 内で取得}
 in-guests.proposed: {en: "A required restore cannot rely on a backup from the hosts.", ja: "ホスト側からのバックアップでは、必要な復元を保証できない。"}
 in-guests.machine_backup: {en: "The backup product needs an agent for each system and application.", ja: "各 OS とアプリケーションに対応するエージェントが必要である。"}
+in-guests.backup.method: {en: "The backup product needs an agent for the application.", ja: "アプリケーションに対応するエージェントが必要である。"}
 in-guests.shared_data_backup: {en: "The backup product needs an agent that supports clusters.", ja: "クラスターに対応するエージェントが必要である。"}

@@ -196,6 +196,7 @@ copy.in-both-places: {en: "a server in each location", ja: "両方の建物に�
 copy.backup: {en: "After a disaster, {whom} would be restored from the off-site backup.", ja: "{whom}は、被災後に遠隔地バックアップから復元する。"}
 copy.backup.age: {en: "Up to {time} of data would be lost.", ja: "データ損失は最大{time}である。"}
 copy.backup.unassessed: {en: "No requirement covers this, so neither the restore time nor the hosts for it are assessed.", ja: "要件がないため、復元時間と復元先の容量は評価していない。"}
+copy.partial-backup: {en: "The off-site backup lacks data of {whom}.", ja: "{whom}は、遠隔地バックアップに含まれないデータがある。"}
 variants.array:
   en: Where a site has a storage system, all its hosts depend on it, so it needs redundant controllers and power supplies.
   ja: ストレージ装置を使用するサイトでは、全ホストで 1 台を共用するため、コントローラーと電源を冗長化した機種が必要である。

@@ -6,6 +6,7 @@ from documents.report import report
 from facts.sections.prices import Kind
 from knowledge.briefing.assumptions import Default, Premise, assumptions_for
 from knowledge.briefing.subjects.free_ports import FreePorts
+from knowledge.briefing.subjects.unordered_backup import BackupPart, unordered_backup_parts
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.briefing.assumptions import assumption_text
@@ -152,7 +153,7 @@ def test_a_repository_is_called_missing_only_if_none_is_ordered(workload, is_ord
     advice = advised(workload)
     assert bool(ordered(advice, Kind.BACKUP_STORE)) == is_ordered
     assert told(advice, Default("machine_backup", "from-host"))
-    assert ("not in the order list" in told(advice, Premise.REPOSITORY_NOT_ORDERED)) != is_ordered
+    assert (BackupPart.REPOSITORY in unordered_backup_parts(advice)) != is_ordered
 
 
 @pytest.mark.parametrize(

@@ -37,7 +37,7 @@ from tests.support.screen_driver import EXAMPLES
 
 PROPOSED_SINCE_1_7 = {
     *("replication_encryption", "existing.witness_device", "offsite.new_store", "offsite.new_line"),
-    *("sql_edition", "machine_backup", "shared_data_backup", "restore.back_to"),
+    *("sql_edition", "backup.method", "shared_data_backup", "restore.back_to"),
 }
 MAIN, APPS = Place("site", ("Main",)), Place("workload", ("Apps",))
 

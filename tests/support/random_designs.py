@@ -61,7 +61,7 @@ ADDED_LATER = (
     *(("workload", f"second_copy.{key}") for key in ("interval", "shared_disks")),
     *(("workload", f"restore.{key}") for key in ("loss", "outage", "back_to")),
     *(("site", key) for key in ("backup.host_hours", "existing.backup")),
-    *(("workload", key) for key in ("backup.log_minutes", "backup.server")),
+    *(("workload", key) for key in ("backup.log_minutes", "backup.server", "backup.method")),
     *(("site", key) for key in ("places.arbiter", "shared_storage.virtual-san")),
     *(("site", f"virtual_san.{key}") for key in ("arbiter", "copies", "memory")),
     *(("workload", f"second_copy.{key}") for key in ("interval", "shared_disks")),

@@ -26,6 +26,7 @@ _RECORDS = {
 _WITHOUT_RECOVERY_SITE = {
     Safeguard.NOTHING,
     Safeguard.UNASSESSED_BACKUP,
+    Safeguard.PARTIAL_BACKUP,
     Safeguard.COPY_AT_SAME_SITE,
     Safeguard.PEERS,
 }

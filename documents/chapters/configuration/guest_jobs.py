@@ -7,7 +7,13 @@ from collections.abc import Iterator
 from documents.chapters.configuration import setting_rows
 from documents.chapters.configuration.setting_rows import Cells
 from documents.writing.context import Context
-from knowledge.estate.blueprint.backup import IN_GUESTS, METHOD, MINUTE_S, SHARED_METHOD
+from knowledge.estate.blueprint.backup import (
+    IN_GUESTS,
+    METHOD,
+    MINUTE_S,
+    SHARED_METHOD,
+    WORKLOAD_METHOD,
+)
 from knowledge.estate.blueprint.model import Origin
 from knowledge.estate.blueprint.workload import NOTIFIED, SITE_LINK
 from knowledge.guidance import guidance
@@ -21,7 +27,7 @@ def has_guest_jobs(context: Context) -> bool:
         logs = backup.logs.get(workload.name)
         if workload.log_shipping or workload.site_link or (logs and logs.interval_s):
             return True
-        if backup.method == IN_GUESTS or backup.shared_in_guests:
+        if backup.is_made_in_guests(workload.name) or backup.shared_in_guests:
             return True
     return False
 
@@ -33,6 +39,7 @@ def guest_jobs_section(context: Context) -> Iterator[str]:
         *setting_rows.rows_for_workload_setting(context, "shipping", _log_shipping_cells),
         *setting_rows.rows_for_workload_setting(context, "log_backups", _log_backup_cells),
         *setting_rows.rows_for_site_setting(context, "vm_backup", _vm_backup_cells),
+        *setting_rows.rows_for_workload_setting(context, "vm_backup", _system_backup_cells),
         *setting_rows.rows_for_workload_setting(context, "shared_backup", _shared_backup_cells),
     ]
     yield from setting_rows.settings_table(context, context.text("settings.title.guest-jobs"), rows)
@@ -85,6 +92,13 @@ def _vm_backup_cells(context: Context, site: str) -> Cells | None:
     if context.blueprint.sites[site].backup.method != IN_GUESTS:
         return None
     return _in_guests_cells(context, "site", site, METHOD)
+
+
+def _system_backup_cells(context: Context, name: str) -> Cells | None:
+    site = context.blueprint.workloads[name].site
+    if name not in context.blueprint.sites[site].backup.in_guests:
+        return None
+    return _in_guests_cells(context, "workload", name, WORKLOAD_METHOD)
 
 
 def _shared_backup_cells(context: Context, name: str) -> Cells | None:

@@ -75,7 +75,9 @@ def page_one_blocks(context: Context) -> Iterator[str]:
     is_empty = has_plan and not main_purchases_text(
         context.assessment.order_items, context.language
     )
-    if not is_empty and (purchases := purchase.purchase_summary_paragraph(context)):
+    if is_empty:
+        yield purchase.unordered_backup_sentence(context)
+    elif purchases := purchase.purchase_summary_paragraph(context):
         yield heading_or_bold_title(context, "front_page.buy")
         yield purchases
     yield from decision_tables.main_risks_list(context)

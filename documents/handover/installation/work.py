@@ -95,7 +95,7 @@ def _site_backup_work(context: Context, site: str) -> Iterator[Work]:
     if backup.store is Ownership.NEW or backup.interval_s:
         method = text(f"installation.{IN_GUESTS if backup.method == IN_GUESTS else 'from-host'}")
         settings = _interval(context, backup.interval_s) + _retention(context, backup.kept_s)
-        settings += (("method", method), *_exception_for_dfs_members(context, site))
+        settings += (("method", method), *_exceptions_to_host_backup(context, site))
         if backup.is_isolated:
             settings += (("protection", text("installation.immutable")),)
         if backup.left_out and backup.store is Ownership.NEW:
@@ -111,9 +111,10 @@ def _needs_own_dfs_backup(context: Context, workload: Workload) -> bool:
     )
 
 
-def _exception_for_dfs_members(context: Context, site: str) -> Settings:
+def _exceptions_to_host_backup(context: Context, site: str) -> Settings:
     here = (workload for workload in context.workloads if workload.site == site)
-    names = [workload.name for workload in here if _needs_own_dfs_backup(context, workload)]
+    inside = context.blueprint.sites[site].backup.in_guests
+    names = [own.name for own in here if own.name in inside or _needs_own_dfs_backup(context, own)]
     return (("in-guests", context.join_distinct_with_commas(names)),) if names else ()
 
 
@@ -158,9 +159,10 @@ def _guest_job_work(context: Context, workload: Workload) -> Iterator[Work]:
         yield _job(context, "kept-longer", _retention(context, backup.kept_longer_s[name]))
     if name in backup.shared_in_guests:
         yield _job(context, "shared-backup", _interval(context, backup.interval_s))
-    if _needs_own_dfs_backup(context, workload):
+    if name in backup.in_guests or _needs_own_dfs_backup(context, workload):
+        kind = "dfs-backup" if workload.is_dfs_member else "guest-backup"
         kept = _retention(context, backup.retention_seconds_for(name))
-        yield _job(context, "dfs-backup", _interval(context, backup.interval_s) + kept)
+        yield _job(context, kind, _interval(context, backup.interval_s) + kept)
 
 
 def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:

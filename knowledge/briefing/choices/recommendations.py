@@ -36,16 +36,16 @@ def recommendation_for(
 ) -> Recommendation:
     """Return the recommendation for some subjects; ``needs`` is from ``requirements_at_stake``."""
     blueprint = blueprint_of(advice)
-    names = workloads or [
-        name for site in sites for name in blueprint.workloads_by_site.get(site, ())
-    ]
+    at_sites = [name for site in sites for name in blueprint.workloads_by_site.get(site, ())]
+    names = workloads or at_sites
 
     def applies(circumstance: Circumstance | None) -> bool:
         match circumstance:
             case Circumstance.REQUIRED:
                 return any(name in needs for name in names)
             case Circumstance.TEST_SYSTEMS:
-                return _are_test_systems(advice, names)
+                # What a site does without, all its systems do without.
+                return are_test_systems(advice, at_sites or names)
             case Circumstance.TINY_SITE:
                 return all(_can_wait_for_a_switch(advice, site) for site in sites)
             case Circumstance.SINGLE_HOST:
@@ -63,7 +63,8 @@ def recommendation_for(
     return next(own for own in entry.recommendations if applies(own.circumstance))
 
 
-def _are_test_systems(advice: Advice, workloads: Sequence[str]) -> bool:
+def are_test_systems(advice: Advice, workloads: Sequence[str]) -> bool:
+    """Tell whether there are workloads, and all of them are for testing."""
     design = advice.design
     return {environment_of(design, design.workload(name)) for name in workloads} == {TESTING}
 

@@ -15,7 +15,11 @@ from facts.cluster_plan import (
 from facts.versions.earlier_defaults import SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.choices.declared_changes import declared_changes, is_stated
-from knowledge.briefing.choices.recommendations import recommendation_for, requirements_at_stake
+from knowledge.briefing.choices.recommendations import (
+    are_test_systems,
+    recommendation_for,
+    requirements_at_stake,
+)
 from knowledge.briefing.decision_kinds import Choice, Edit, Trade
 from knowledge.briefing.grouping import group_by_key
 from knowledge.decisions import DECISIONS
@@ -70,7 +74,12 @@ def split_by_recommendation(advice: Advice, trade: Trade) -> list[Trade]:
     ]
     groups = group_by_key(
         (
-            recommendation_for(advice, entry, sites=sites, workloads=names, needs=needs),
+            (
+                recommendation_for(advice, entry, sites=sites, workloads=names, needs=needs),
+                # Sites that would lose only test systems keep the id that they had in 1.8.
+                trade.topic == SITE_LOSS
+                and are_test_systems(advice, names or [*blueprint.workloads_by_site[sites[0]]]),
+            ),
             (sites, names),
         )
         for sites, names in subjects

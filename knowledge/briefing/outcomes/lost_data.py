@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from typing import Protocol
 
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.briefing.systems import System
 from knowledge.estate.assessment.corruption.coverage import (
-    is_backed_up_offsite,
     offsite_backup_holding,
 )
-from knowledge.estate.assessment.failures.ways import Incident
+from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Blueprint
 
 
@@ -37,10 +36,21 @@ def workloads_lost_with_site(briefing: _Briefing) -> dict[str, tuple[str, ...]]:
 
 
 def workloads_partly_in_offsite_backup(blueprint: Blueprint, names: Iterable[str]) -> list[str]:
-    """Return those of some workloads of which the off-site backup lacks data."""
+    """Return those of some workloads of which the off-site backup lacks some or all data."""
     return [
         name
         for name in names
-        if (own := blueprint.workloads.get(name)) and is_backed_up_offsite(blueprint, own)
+        if (own := blueprint.workloads.get(name)) and blueprint.sites[own.site].backup.is_copied
         if not offsite_backup_holding(blueprint, own)
     ]
+
+
+def workloads_restored_after_site_loss(briefing: _Briefing, sites: Collection[str]) -> list[str]:
+    """Return the workloads of some sites that the table of failures restores from off site."""
+    recoveries = briefing.recoveries_by_workload(Incident.SITE)
+    return sorted(
+        system.workload
+        for system in briefing.systems
+        if system.site in sites
+        if (cell := recoveries[system.workload].cell).restored_loss or cell.way is Way.RESTORE
+    )

@@ -10,6 +10,7 @@ from knowledge.estate.blueprint.answer_key import AnswerKey
 from knowledge.estate.blueprint.parts import Ownership, Place
 
 METHOD, SHARED_METHOD = "machine_backup", "shared_data_backup"
+WORKLOAD_METHOD = "backup.method"
 INTERVAL, RETENTION = "backup.hours", "backup.kept_days"
 RESTORE_RATE, ISOLATED = "backup.restore_mb_s", "backup.isolated"
 OWNED, HOST_TIME, LEAD_TIME = "existing.backup", "backup.host_hours", "offsite.lead_hours"
@@ -107,6 +108,12 @@ class Backup:
     shared_in_guests: tuple[str, ...] = ()
     """The guest clusters whose shared data is backed up inside the guests."""
     offsite: OffsiteBackup | None = None
+    in_guests: tuple[str, ...] = ()
+    """The workloads that are backed up inside the guests, unlike the rest of the site."""
+
+    def is_made_in_guests(self, workload: str) -> bool:
+        """Tell whether a workload is backed up inside its guests."""
+        return self.method == IN_GUESTS or workload in self.in_guests
 
     @property
     def expires_before_next_backup(self) -> bool:

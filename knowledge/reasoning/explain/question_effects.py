@@ -180,6 +180,8 @@ def _edges_from_questions_and_wishes() -> Iterator[Edge]:
     for layer in ("guest_layer", "host_layer"):  # judged as pairs
         yield ("decision", layer), ("decision", "pair"), 1
         yield ("decision", "pair"), ("decision", layer), 1
+    # A workload's own backup method takes the place of its site's.
+    yield ("workload", "backup_method"), ("site", "machine_backup"), 1
     for question in all_questions():
         node = (question.entity, question.field)
         yield from (((question.entity, field_of(earlier)), node, 1) for earlier in question.before)

@@ -51,6 +51,7 @@ _READ_APART = (
     "restore.loss",
     "restore.outage",
     "backup.log_minutes",
+    "backup.method",
     "site",
     "second_copy.site",
     "memory",
@@ -139,6 +140,7 @@ def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> Wid
             fact.set_from_answer(answer.question.field, answer, entity)
     _override_environment_from_workload(fact, own[ENVIRONMENT], entity)
     _set_particular_fields(fact, answers.particulars_of(name))
+    _override_backup_method_from_workload(fact, own["backup.method"], entity)
     _set_copy_target_fields(fact, name, site, design, answers)
     fact.set_from_fact(date_fact(answers.as_of))
     for source in override_facts(design.workload(name).overrides, entity):
@@ -209,6 +211,15 @@ def _override_environment_from_workload(fact: WideFact, answer: Answer, entity: 
         fact.derive(ENVIRONMENT, UNKNOWN, "design_environment", "workload_environment")
     elif answer.value != NOT_STATED:
         fact.set_from_answer(ENVIRONMENT, answer, entity)
+
+
+def _override_backup_method_from_workload(fact: WideFact, answer: Answer, entity: str) -> None:
+    """Replace the site's backup from the hosts, if the workload is an exception to it."""
+    if answer.value != NOT_STATED and fact.values["machine_backup"] in (
+        "from-host",
+        "server-backup",
+    ):
+        fact.set_from_answer("machine_backup", answer, entity)
 
 
 def possible_second_copy_sites(answers: Answers, workload: str) -> tuple[str, ...]:

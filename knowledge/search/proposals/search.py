@@ -11,14 +11,15 @@ from knowledge.estate.assessment.conditions import conditions_on_dhcp_outside_az
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.azure_instead import (
+    propose_other_site_where_azure_misses,
     with_azure_where_restore_misses,
     with_restore_where_azure_rpo_unknown,
 )
 from knowledge.search.proposals.answers.controllers import without_third_controllers
+from knowledge.search.proposals.answers.offsite_backup import with_restore_where_peers_do_not_serve
 from knowledge.search.proposals.answers.offsite_fallbacks import (
     unknown_disaster_recovery_rows,
     workloads_copied_offsite_despite_copy_site,
-    workloads_on_proposed_azure_lines,
 )
 from knowledge.search.proposals.answers.protection import (
     may_propose_protection,
@@ -61,10 +62,18 @@ class Completer:
         self._sized: Advice | None = None
         self._clustered: frozenset[str] = frozenset()
         self._protection: dict[tuple[bool, bool], Proposed] = {}
+        self._without_azure: Completer | None = None
 
     def complete_candidate(self, candidate: Candidate) -> Advice:
         """Size and protect a candidate, and return the advice on the complete design."""
-        return advice_without_idle_hosts(candidate, self._advice_on_workable_platforms)
+        advice = advice_without_idle_hosts(candidate, self._advice_on_workable_platforms)
+        if not (replicas := propose_other_site_where_azure_misses(candidate.design, advice)):
+            return advice
+        # Other copies need another protection, so what was learned so far does not apply.
+        self._without_azure = other = self._without_azure or Completer(self._pool)
+        moved = replace(candidate, design=with_proposed_answers(candidate.design, replicas))
+        rival = advice_without_idle_hosts(moved, other._advice_on_workable_platforms)
+        return min(advice, rival, key=_count_unmet_and_unknown)
 
     def _advice_on_workable_platforms(self, candidate: Candidate) -> Advice:
         """Complete a candidate, with another platform at each lesser site that needs one."""
@@ -92,7 +101,7 @@ class Completer:
 
     def forget_earlier_candidates(self) -> None:
         """Drop what was learned so far; call this after a candidate that cannot be built."""
-        self._clustered, self._protection = frozenset(), {}
+        self._clustered, self._protection, self._without_azure = frozenset(), {}, None
 
     def _advice_with_best_protection(self, candidate: Candidate, lean: frozenset[str]) -> Advice:
         """Return the advice on a protected candidate whose ``lean`` sites have standalone hosts."""
@@ -118,6 +127,7 @@ class Completer:
                 for instead in (
                     with_azure_where_restore_misses,
                     with_restore_where_azure_rpo_unknown,
+                    with_restore_where_peers_do_not_serve,
                 )
             )
             rivals = [other for other in others if other is not first]
@@ -158,13 +168,15 @@ class Completer:
         return self._sized
 
 
+def _count_unmet_and_unknown(advice: Advice) -> tuple[int, ...]:
+    return *count_shortfalls(advice), len(unknown_disaster_recovery_rows(advice))
+
+
 def _protection_sort_key(advice: Advice) -> tuple[int, ...]:
-    """Rank a protection by its misses, unknown recoveries, unused sites, then new Azure lines."""
+    """Rank a protection by its misses, unknown recoveries, then unused sites."""
     return (
-        *count_shortfalls(advice),
-        len(unknown_disaster_recovery_rows(advice)),
+        *_count_unmet_and_unknown(advice),
         len(workloads_copied_offsite_despite_copy_site(advice)),
-        len(workloads_on_proposed_azure_lines(advice)),
         # among equals, a restored DHCP server is better than a condition
         len([*conditions_on_dhcp_outside_azure(blueprint_of(advice))]),
     )
@@ -185,10 +197,12 @@ def _shortened_design_if_large(design: Design) -> Design | None:
 
 
 def _have_same_answers_and_deployments(first: Design, second: Design) -> bool:
-    def deployments(design: Design) -> dict[str, object]:
-        proposed = design.proposed.items()
+    def deployments(design: Design) -> dict[tuple[str, str], object]:
         return {
-            name: answers["deployment"] for name, answers in proposed if "deployment" in answers
+            (name, key): answers[key]
+            for name, answers in design.proposed.items()
+            for key in ("deployment", "second_copy.site")
+            if key in answers
         }
 
     same_answers = first.sites == second.sites and first.workloads == second.workloads

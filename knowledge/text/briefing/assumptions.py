@@ -135,13 +135,21 @@ def _assumed_default_sentence(
 def _with_guest_backups_excepted(
     blueprint: Blueprint, assumption: Assumption, sentence: str, language: str
 ) -> str:
-    backups = (blueprint.sites[site].backup for site in assumption.names)
-    names = [name for backup in backups for name in backup.shared_in_guests]
-    if not names:
-        return sentence
-    whom = display_name_for_subjects(blueprint, names, language)
-    exception = phrase("rationale.assumed.shared-in-guests", language, whom=whom)
-    return join_sentences((sentence, exception), language)
+    backups = [blueprint.sites[site].backup for site in assumption.names]
+    excepted = {
+        "shared-in-guests": [name for backup in backups for name in backup.shared_in_guests],
+        "in-guests": [name for backup in backups for name in backup.in_guests],
+    }
+    exceptions = (
+        phrase(
+            f"rationale.assumed.{key}",
+            language,
+            whom=display_name_for_subjects(blueprint, names, language),
+        )
+        for key, names in excepted.items()
+        if names
+    )
+    return join_sentences((sentence, *exceptions), language)
 
 
 def _first_workload_product_name(

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.ordering.installation import SMALL_DEVICES, new_devices_at
-from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.item import AT_THIRD_PLACE, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.guidance import guidance
@@ -25,6 +25,8 @@ _PARTS = {
 
 def device_ports_text(blueprint: Blueprint, item: Item, language: str) -> str:
     """Return the ports of the device that an item buys; empty if their type is open."""
+    if item.kind is Kind.BACKUP_CAPACITY and AT_THIRD_PLACE in item.details:
+        return ""  # a device at the site holds the copy of another site
     for part, ports, _ in new_devices_at(blueprint, item.site) if item.kind in _PARTS else ():
         if part.kind is _PARTS[item.kind] and item.of in ("", part.device_type) and ports.speed:
             key = "spec.array-ports" if part.kind is PartKind.ARRAY else "share.host-port"

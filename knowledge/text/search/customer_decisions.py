@@ -14,10 +14,14 @@ from knowledge.briefing.answers.agreement import Agreement, agreement_on, is_sho
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
+from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.load import unordered_backup_bandwidths
-from knowledge.briefing.outcomes.lost_data import workloads_partly_in_offsite_backup
+from knowledge.briefing.outcomes.lost_data import (
+    workloads_partly_in_offsite_backup,
+    workloads_restored_after_site_loss,
+)
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
@@ -265,6 +269,8 @@ def _note_text(
     is_copy = (decision.topic, choice.id) == ("site-loss", "copy-backup")
     gaps = workloads_partly_in_offsite_backup(blueprint_of(after), names) if is_copy else []
     whole = [name for name in names if name not in gaps]
+    if is_copy and names:
+        whole = workloads_restored_after_site_loss(briefing_of(after), decision.sites) or whole
     keys = [key] if names else [f"{key}.unnamed", key]
     texts = (
         [phrase(f"{key}.partly", words.language, whom=words.name_subjects(gaps))] if gaps else []

@@ -130,7 +130,14 @@ REQUIREMENTS = (
         for where, provided in (
             ("a_named_site", {"target_kind": one_of("other-site")}),
             ("a_second_location", {"witness_two_places": YES, "neighbour_has_partner": NO}),
-            ("an_off_site_backup", {"offsite_backup": YES, "neighbour_has_partner": NO}),
+            (
+                "an_off_site_backup",
+                {
+                    "offsite_backup": YES,
+                    "neighbour_has_partner": NO,
+                    "wishes_second_copy": one_of("backup-restore"),
+                },
+            ),
             ("azure", {"offsite_azure": YES, "neighbour_has_partner": NO}),
         )
     ),

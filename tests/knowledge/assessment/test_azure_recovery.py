@@ -88,11 +88,15 @@ def test_a_preference_for_azure_stays():
 
 
 @pytest.mark.parametrize(
-    ("loss", "kind", "status"),
-    [("1 d", "backup-restore", "met"), ("1 h", "azure-site-recovery", "met")],
+    ("loss", "mbps", "kind", "status"),
+    [
+        ("1 d", "unknown", "backup-restore", "met"),
+        ("1 d", None, "azure-site-recovery", "met"),
+        ("1 h", None, "azure-site-recovery", "met"),
+    ],
 )
-def test_a_backup_that_meets_the_limits_comes_before_an_unknown_loss(loss, kind, status):
-    site = {"offsite": {**BACKUP, "azure_mbps": None}}
+def test_a_backup_that_meets_the_limits_comes_before_an_unknown_loss(loss, mbps, kind, status):
+    site = {"offsite": {**BACKUP, "azure_mbps": mbps}}
     changes = {"A": site, "DHCP": {"product": "other", "disaster": {"loss": loss}}}
     result = assess_file("dhcp-in-azure", changes)
     assert (result.assessment.blueprint.workloads["DHCP"].offsite.kind, result.status) == (

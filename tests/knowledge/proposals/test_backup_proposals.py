@@ -23,7 +23,7 @@ PROPOSED = {
     TWO_SITES: "offsite.new_store",
     ONE_SITE: "restore.back_to",
     "azure-line": "offsite.new_line",
-    "sharepoint": "machine_backup",
+    "sharepoint": "backup.method",
 }
 
 
@@ -172,7 +172,9 @@ def test_a_stated_line_to_azure_is_judged(offsite, status):
 def test_a_new_backup_of_sharepoint_is_made_inside_the_guests(site, status):
     result = judged("sharepoint", {"HQ": site})
     assert rows_of(result, "corruption", "rto")["Portal"].status == status
-    assert ("| Backup of the VMs | Inside the guests |" in report(result, "en")) == (not site)
+    assert ("| Backup of the VMs | Portal: inside the guests |" in report(result, "en")) == (
+        not site
+    )
 
 
 @pytest.mark.sweep

@@ -114,3 +114,15 @@
       azure-site-recovery of second_copy of SOON: discouraged
       hyper-v-replica of second_copy of RECENT: insufficient
     tasks: [copy-by-backup-restore of PLAIN, copy-by-backup-restore of SOON]
+
+- name: A controller with a peer elsewhere is restored only if that is preferred.
+  covers: [site-loss-needs-a-copy-elsewhere]
+  design: |
+    sites:
+      - {name: East, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: West, host_release: 2022, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+    workloads:
+      - {name: DC1, site: East, product: ad-domain-controller, survive: {site: yes}, wishes: {second_copy: backup-restore}}
+      - {name: DC2, site: West, product: ad-domain-controller, survive: {site: yes}}
+  expect:
+    decisions: {second_copy of DC1: backup-restore, second_copy of DC2: nothing}

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
-from knowledge.estate.assessment.ordering.item import Item
+from knowledge.estate.assessment.ordering.item import AT_THIRD_PLACE, Item
 from knowledge.estate.blueprint.backup import (
     DAY_S,
     HOUR_S,
@@ -93,7 +93,7 @@ def offsite_backup_items(blueprint: Blueprint, site: str) -> Iterator[Item]:
         kind=Kind.BACKUP_CAPACITY,
         count=terabytes,
         at_least=not all(vm.size.disk for vm in machines),
-        details=details,
+        details=details if copy.place.site else (*details, AT_THIRD_PLACE),
     )
 
 

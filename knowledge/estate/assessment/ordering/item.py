@@ -12,6 +12,7 @@ from knowledge.estate.blueprint.planned_change import PlannedChange
 
 FOR_FILE_SERVER = ("for-file-server", "")
 FOR_SMALL_SERVER = ("for-small-server", "")
+AT_THIRD_PLACE = ("at-third-place", "")
 HARD_DISKS = ("hard-disks", "")
 """The detail of a capacity that need not be flash."""
 FLASH = ("flash", "")

@@ -21,7 +21,12 @@ from knowledge.estate.assessment.ordering.hardware import (
     split_capacity_by_media,
     usable_space_to_order,
 )
-from knowledge.estate.assessment.ordering.item import FOR_FILE_SERVER, FOR_SMALL_SERVER, Item
+from knowledge.estate.assessment.ordering.item import (
+    AT_THIRD_PLACE,
+    FOR_FILE_SERVER,
+    FOR_SMALL_SERVER,
+    Item,
+)
 from knowledge.estate.blueprint.kinds import Arbiter
 from knowledge.estate.blueprint.model import Blueprint, Cluster, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
@@ -50,7 +55,7 @@ _WITH_HOSTS = (
 )
 """Parts that are listed only where the hosts can be sized."""
 _ARBITERS: Mapping[str, Values] = {
-    Arbiter.THIRD_PLACE: (("at-third-place", ""),),
+    Arbiter.THIRD_PLACE: (AT_THIRD_PLACE,),
     Arbiter.OUTSIDE: (("outside-hosts", ""),),
 }
 
@@ -187,7 +192,7 @@ def _building_number_as_item_details(part: Part) -> Values:
 
 def _place_as_item_details(part: Part) -> Values:
     is_away = part.place == THIRD_PLACE
-    return (("at-third-place", ""),) if is_away else _building_number_as_item_details(part)
+    return (AT_THIRD_PLACE,) if is_away else _building_number_as_item_details(part)
 
 
 def _replication_software_item(blueprint: Blueprint, part: Part) -> Item:

@@ -29,6 +29,7 @@ from knowledge.estate.blueprint.backup import (
     RESTORE_RATE,
     RETENTION,
     SHARED_METHOD,
+    WORKLOAD_METHOD,
     Backup,
     LogBackup,
 )
@@ -113,6 +114,12 @@ def _backs_up_shared_data(advice: Advice, workload: Workload) -> bool:
     return resolved_answers_of(advice).workloads[workload.name][SHARED_METHOD].value == IN_GUESTS
 
 
+def _is_excepted_from_host_backup(advice: Advice, workload: Workload) -> bool:
+    answers = resolved_answers_of(advice)
+    is_from_hosts = answers.sites[workload.site][METHOD].value in ("from-host", "server-backup")
+    return is_from_hosts and answers.workloads[workload.name][WORKLOAD_METHOD].value == IN_GUESTS
+
+
 def backup_store_ownership(answers: _Answers) -> Ownership | None:
     """Return whether the store of a site is owned or new; None if its method needs none."""
     method = answers[METHOD].value
@@ -135,7 +142,7 @@ def _with_site_backups_replaced(blueprint: Blueprint, backups: Mapping[str, Back
 
 
 def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[str, Backup]:
-    """Return the backups of the sites whose guests back up their own logs or shared data."""
+    """Return the backups of the sites whose guests back up themselves, logs or shared data."""
     backups = {}
     for site, names in blueprint.workloads_by_site.items():
         here = [blueprint.workloads[name] for name in sorted(names)]
@@ -143,9 +150,10 @@ def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[
             own.name: log for own in here if (log := _scheduled_log_backup(blueprint, own, advice))
         }
         shared = tuple(own.name for own in here if _backs_up_shared_data(advice, own))
-        if logs or shared:
+        inside = tuple(own.name for own in here if _is_excepted_from_host_backup(advice, own))
+        if logs or shared or inside:
             backups[site] = replace(
-                blueprint.sites[site].backup, logs=logs, shared_in_guests=shared
+                blueprint.sites[site].backup, logs=logs, shared_in_guests=shared, in_guests=inside
             )
     return backups
 

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from facts.kinds.copy_kinds import Keeps
 from facts.tiers import COPY_INTERVAL, is_inherited
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.backup import IN_GUESTS
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, AnswerKey, Blueprint, Event, Workload
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -64,4 +63,6 @@ def _recovers_virtual_disks_only(blueprint: Blueprint, workload: Workload) -> bo
     if offsite and offsite.is_in_azure:
         return True
     is_restored = offsite or any(need.event is Event.CORRUPTION for need in workload.requirements)
-    return bool(is_restored) and blueprint.sites[workload.site].backup.method != IN_GUESTS
+    return bool(is_restored) and not blueprint.sites[workload.site].backup.is_made_in_guests(
+        workload.name
+    )

@@ -1,26 +1,34 @@
-"""Proposes Azure Site Recovery instead of a restore, or a restore instead of Site Recovery.
+"""Proposes Azure Site Recovery instead of a restore, or another method instead of Site Recovery.
 
-Site Recovery is tried where a restore misses a limit, and a restore where the data loss with Site
-Recovery is unknown or rests on a line that would have to be bought.
+Site Recovery is tried where a restore misses a limit, a restore where the data loss with Site
+Recovery is unknown, and another site where Azure falls short.
 """
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from facts.answers import site_answers
+from facts.design import Design
+from facts.versions.signed_versions import binding_signed_design, binding_signed_site
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.offsite_fallbacks import (
     unknown_disaster_recovery_rows,
-    workloads_on_proposed_azure_lines,
     workloads_with_unrequested_offsite_copy,
 )
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
+from knowledge.search.proposals.answers.site_loss import TARGET, propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
 from knowledge.search.trials import MISSED
 from knowledge.terms import BARRING
+
+_AZURE = "offsite.azure"
 
 
 def with_azure_where_restore_misses(advice: Advice, protection: Proposed) -> Proposed:
@@ -52,7 +60,6 @@ def with_restore_where_azure_rpo_unknown(advice: Advice, protection: Proposed) -
     result, workloads = dict(protection), blueprint_of(advice).workloads
     rows = (row for row in unknown_disaster_recovery_rows(advice) if row.measure is Measure.RPO)
     holders = {holder.workload for row in rows for holder in row.data_holders}
-    holders |= workloads_on_proposed_azure_lines(advice)
     for name in sorted(holders & workloads_with_unrequested_offsite_copy(advice)):
         backup = advice.decision("second_copy", name).option(BACKUP_RESTORE)
         if (copy := workloads[name].offsite) and copy.is_in_azure and backup.low not in BARRING:
@@ -74,3 +81,43 @@ def _with_dhcp_restored_beside_its_clients(advice: Advice, protection: Proposed)
             key = f"workload:{server.name}"
             result[key] = {**result.get(key, {}), "wishes.second_copy": BACKUP_RESTORE}
     return result
+
+
+def propose_other_site_where_azure_misses(design: Design, advice: Advice) -> Proposed:
+    """Propose the replicas that new sites would get without Azure, where it leaves a target open.
+
+    All systems of such a site move, so that they recover beside their dependencies.
+    """
+    allowed = {
+        site.name
+        for site in design.sites
+        if site_answers(site).get(_AZURE) == "yes" and is_new_site(site)
+        if not _was_signed_without_other_site(design, site.name)
+    }
+    if not allowed or len(design.sites) == 1:
+        return {}
+    assessment = assessment_of(advice)
+    short = allowed & {
+        assessment.blueprint.workloads[row.workload].site
+        for row in assessment.rows
+        # Site Recovery also rules out the groups that a fast local failover needs.
+        if row.workload and row.event not in (Event.CORRUPTION, Event.ISOLATION)
+        if row.status in MISSED or not row.status.is_known
+    }
+    sites = tuple(
+        replace(site, answers={**site.answers, _AZURE: "no"}) if site.name in short else site
+        for site in design.sites
+    )
+    before = propose_copies_for_site_loss(design)
+    return {
+        name: answers
+        for name, answers in propose_copies_for_site_loss(replace(design, sites=sites)).items()
+        if TARGET in answers and TARGET not in before.get(name, {})
+    }
+
+
+def _was_signed_without_other_site(design: Design, name: str) -> bool:
+    signed, site = binding_signed_design(design), binding_signed_site(design, name)
+    if signed is None or site is None:
+        return False
+    return all(TARGET not in own.answers for own in signed.workloads_at(site.name))

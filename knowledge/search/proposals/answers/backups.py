@@ -14,6 +14,7 @@ from knowledge.estate.blueprint.backup import (
     NEW_STORE,
     OFFSITE_BACKUP,
     SHARED_METHOD,
+    WORKLOAD_METHOD,
 )
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint
 from knowledge.estate.blueprint.parts import Ownership
@@ -64,7 +65,7 @@ def _needs_azure_line(blueprint: Blueprint, site: Entity) -> bool:
 
 
 def with_guest_backups(advice: Advice, pool: AdvicePool) -> Advice:
-    """Return the advice with a new backup made inside the guests, where a restore needs that."""
+    """Return the advice with a backup inside the guests of each system whose restore needs it."""
     design, blueprint = advice.design, blueprint_of(advice)
     denials = [
         (denial, question)
@@ -80,9 +81,10 @@ def with_guest_backups(advice: Advice, pool: AdvicePool) -> Advice:
     for denial, question in denials:
         workload = design.workload(denial.name)
         site = design.site(blueprint.workloads[denial.name].site)
-        kind, owner = ("workload", workload) if question == SHARED_METHOD else ("site", site)
-        is_open = is_unanswered(site.answers, METHOD) and is_unanswered(owner.answers, question)
+        own = SHARED_METHOD if question == SHARED_METHOD else WORKLOAD_METHOD
+        is_open = is_unanswered(site.answers, METHOD) and is_unanswered(workload.answers, own)
         is_ours = blueprint.sites[site.name].backup.store is Ownership.NEW and is_new_site(site)
         if is_open and is_ours and workload.name in required:
-            proposed[f"{kind}:{owner.name}"] = {question: IN_GUESTS}
+            key = f"workload:{workload.name}"
+            proposed[key] = {**proposed.get(key, {}), own: IN_GUESTS}
     return pool.advise(with_proposed_answers(design, proposed)) if proposed else advice

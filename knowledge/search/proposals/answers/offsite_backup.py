@@ -12,6 +12,7 @@ from facts.question_bank import UNKNOWN, Value
 from facts.versions.earlier_defaults import keeps_backups_local
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.backup import HOUR_S, NEW_STORE, OFFSITE_BACKUP, OWNED, SECOND_SITE
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Workload
 from knowledge.estate.blueprint.parts import Area, Ownership, place_of_site
@@ -36,6 +37,7 @@ from knowledge.reasoning.resolved_answers import other_site_for_second_copy, res
 from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
 from knowledge.search.proposals.open_points import TWO_PLACES, Proposed, is_unanswered
+from knowledge.search.trials import MISSED
 
 COPY_BACKUP = "copy-backup"
 OF_OFFSITE_BACKUP = (OFFSITE_BACKUP, NEW_STORE)
@@ -58,13 +60,15 @@ def propose_offsite_backups(advice: Advice) -> Proposed:
 def _proposals_for_site(advice: Advice, site: Entity) -> dict[str, Value]:
     proposed: dict[str, Value] = {}
     waiting = _workloads_left_to_a_restore(advice, site)
-    can_wait = not waiting or _can_wait_for_restore(advice, site, waiting)
+    # A recovery test cannot have used a backup that is only proposed.
+    is_tested = any(Event.SITE in blueprint_of(advice).workloads[name].measured for name in waiting)
+    can_wait = not waiting or (not is_tested and _can_wait_for_restore(advice, site, waiting))
     if is_unanswered(site.answers, NEW_STORE) and _needs_new_storage(
         advice, site, can_wait=can_wait
     ):
         proposed[NEW_STORE] = place_for_backup_copy(advice, site.name)
     has_storage = proposed or site.answers.get(NEW_STORE) in NEW_PLACES
-    if has_storage and waiting and can_wait and OFFSITE_BACKUP not in site_answers(site):
+    if has_storage and waiting and not is_tested and OFFSITE_BACKUP not in site_answers(site):
         proposed[OFFSITE_BACKUP] = "yes"
     return proposed
 
@@ -133,12 +137,10 @@ def _workloads_left_to_a_restore(advice: Advice, site: Entity) -> list[str]:
 def _can_wait_for_restore(advice: Advice, site: Entity, names: list[str]) -> bool:
     """Tell whether workloads prefer a restore, or ask for nothing else and have the time for it."""
     blueprint, answers = blueprint_of(advice), resolved_answers_of(advice)
-    if any(Event.SITE in blueprint.workloads[name].measured for name in names):
-        return False  # the test cannot have used a backup that is only proposed
     preferred = {kind for name in names for kind in preferred_copy_kinds(blueprint.entities[name])}
     if preferred:
         return BACKUP_RESTORE in preferred
-    if site_answers(site).get("offsite.azure", "no") != "no" or any(
+    if site_answers(site).get("offsite.azure") == UNKNOWN or any(
         other_site_for_second_copy(answers, name) for name in names
     ):
         return False
@@ -172,3 +174,22 @@ def _are_related(advice: Advice, site: str, target: str) -> bool:
     design, ends = advice.design, frozenset((site, target))
     links = {*blueprint_of(advice).links, *(frozenset(link.between) for link in design.links)}
     return ends in links or design.site(target).answers.get("role") == "dr"
+
+
+def with_restore_where_peers_do_not_serve(advice: Advice, protection: Proposed) -> Proposed:
+    """Return the protection with a restore of the uncopied controllers that a disaster stops."""
+    result, blueprint = dict(protection), blueprint_of(advice)
+    for name, own in blueprint.workloads.items():
+        if own.product != CONTROLLER or own.copy or own.offsite:
+            continue
+        if resolved_answers_of(advice).sites[own.site][OFFSITE_BACKUP].value != "yes":
+            continue
+        is_missed = any(
+            row.event is Event.SITE and row.status in MISSED
+            for row in assessment_of(advice).rows
+            if name in (row.workload, *(step.provider for step in row.chain))
+        )
+        if is_missed and not preferred_copy_kinds(advice.design.workload(name)):
+            key = f"workload:{name}"
+            result[key] = {**result.get(key, {}), "wishes.second_copy": BACKUP_RESTORE}
+    return result

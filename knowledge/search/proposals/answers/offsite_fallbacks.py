@@ -6,9 +6,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
-from knowledge.estate.blueprint.parts import AZURE
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.estate.planning.offsite import NEW_LINE
 from knowledge.reasoning.resolved_answers import other_site_for_second_copy, resolved_answers_of
 
 
@@ -21,16 +19,6 @@ def workloads_copied_offsite_despite_copy_site(advice: Advice) -> set[str]:
         name
         for name in workloads_with_unrequested_offsite_copy(advice)
         if other_site_for_second_copy(resolved_answers_of(advice), name)
-    }
-
-
-def workloads_on_proposed_azure_lines(advice: Advice) -> set[str]:
-    """Return the workloads whose copy in Azure takes a line that nobody has asked for."""
-    return {
-        name
-        for part in blueprint_of(advice).infrastructure
-        if part.to == AZURE and advice.is_proposed("site", part.site, NEW_LINE)
-        for name in part.workloads
     }
 
 

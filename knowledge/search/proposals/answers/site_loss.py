@@ -10,6 +10,7 @@ from facts.answers import departs, site_answers, workload_answers
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity
 from facts.question_bank import UNKNOWN, Value
+from facts.versions.signed_versions import binding_signed_design, signed_entities_by_present_name
 from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
 from knowledge.estate.planning.dependencies import (
@@ -32,7 +33,7 @@ SURVIVE, TARGET = "survive.site", "second_copy.site"
 _WISH = "wishes.second_copy"
 _LIMITS = ("disaster.loss", "disaster.outage")
 _OF_THE_COPY = ("second_copy.back_to", "second_copy.third_place", "second_copy.instances")
-_OWN_WAYS = (TWO_PLACES, "offsite.azure", "offsite.backup")
+_OWN_WAYS = (TWO_PLACES, "offsite.azure")
 """The questions whose "yes" lets workloads survive their site without a second site."""
 
 
@@ -150,6 +151,27 @@ def is_copy_site_open(workload: Entity) -> bool:
     return TARGET not in workload.answers and not any(option in OFFSITE for option in wanted)
 
 
+def _workloads_signed_as_restored(design: Design) -> set[str]:
+    """Return the workloads that were signed with only a requested backup for today's targets."""
+    if (signed := binding_signed_design(design)) is None:
+        return set()
+    sites = signed_entities_by_present_name(signed.sites, design.sites)
+    with_backup = {
+        site.name
+        for site in design.sites
+        if site.name in sites
+        if all(site_answers(own).get("offsite.backup") == "yes" for own in (site, sites[site.name]))
+    }
+    workloads = signed_entities_by_present_name(signed.workloads, design.workloads)
+    return {
+        now.name
+        for now in design.workloads
+        if _home_site_name(now) in with_backup and (was := workloads.get(now.name))
+        if _must_survive_site_loss(was) and TARGET not in was.answers
+        if all(was.answers.get(key) == now.answers.get(key) for key in (*_LIMITS, _WISH))
+    }
+
+
 class _CopyPlanner:
     """Chooses the site for each workload's copy, and finds the providers that must go with it."""
 
@@ -176,6 +198,7 @@ class _CopyPlanner:
                 or 1
             )
             self._machines[_home_site_name(workload)] += count
+        self._signed_as_restored = _workloads_signed_as_restored(design)
         # once somebody has said which workloads are to survive, the others are taken not to
         self._is_selective = any(map(_must_survive_site_loss, design.workloads))
 
@@ -246,14 +269,16 @@ class _CopyPlanner:
         """Return the best connected site for a workload's copy.
 
         A recovery site is preferred, then the fastest link, then the largest site. The name is
-        empty if the place of the copy is decided, or if the home site has a second building, Azure
-        or an off-site backup.
+        empty if the place of the copy is decided, or if the home site has a second building or
+        Azure. An off-site backup replaces no replica, unless the design was signed that way.
         """
         sites = {site.name: site for site in self._design.sites}
         home = sites.get(_home_site_name(workload))
         if home is None or not is_copy_site_open(workload):
             return ""
         if any(site_answers(home).get(question) == "yes" for question in _OWN_WAYS):
+            return ""
+        if workload.name in self._signed_as_restored:
             return ""
         ranked = [
             (
