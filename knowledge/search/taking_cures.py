@@ -103,13 +103,16 @@ def _advice_after_changes_adopting_if_better(advice: Advice, changes: Sequence[C
     """Return the advice after a cure that only changes answers.
 
     The cure was tried with the proposals fixed. They stay open unless that misses more, gives up a
-    cluster, or buys a cluster where standalone hosts suffice.
+    cluster, or buys a cluster where standalone hosts suffice. Those of a large design stay fixed
+    while other misses remain.
     """
 
     def faults(trial: Advice) -> tuple[int, int, bool]:
         flaws = flaws_of(trial)
         return flaws.missed, flaws.unproven, bool(sites_giving_up_cluster(advice, trial))
 
+    if not is_small_design(advice) and flaws_of(advice_after(advice, changes)).missed:
+        return _recommend_after_changes(adopted(advice.design), changes, advice)
     after = _recommend_after_changes(advice.design, changes, advice)
     if not proposed_architecture(advice.design):
         return after

@@ -87,11 +87,11 @@ def test_page_one_and_the_summary_cite_the_source_of_the_first_mention(language)
     advice = advice_on("no-persistent-reservations")
     lead = FIRST_MENTIONS["no-persistent-reservations"][language == "ja"][0]
     page_one = report(advice, language).partition("\n## 2")[0]
-    (paragraph,) = (line for line in page_one.splitlines() if lead.rstrip(".。") in line)
+    paragraph, plan_row = (line for line in page_one.splitlines() if lead.rstrip(".。") in line)
     assert paragraph.startswith("**")
     ground = briefing_of(advice).misses[0].rows[0].ground
     reason = refusal_reason_sentences(ground, language)[0].text.rstrip(".。")
-    assert page_one.count(reason) == 1
+    assert page_one.count(reason) == plan_row.count(reason) == 1
     assert "\\[1\\]" in page_one.partition(reason)[2].partition("|")[0]
     assert lead in json.loads(assessment_json(advice, language))["summary"]
 

@@ -121,7 +121,7 @@ def test_a_refused_running_cluster_is_told_by_its_cause(fault, cause):
     advice = advised({"App": {}}, [RUNNING | fault])
     text = report(advice, "en")
     assert "The hosts at Main cannot form a cluster.**" in text
-    assert f"| {cause}" in text.partition("\n## 2")[0]
+    assert f"cannot form a cluster. {cause}" in text.partition("\n## 2")[0]
     assert "a fallback, not what runs today: 4 standalone hosts" in text
     assert '["Fallback: standalone hosts' in text  # the label in the drawing
     assert "the replication of App" not in text
