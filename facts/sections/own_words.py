@@ -88,6 +88,11 @@ class OwnWords:
     released: int = 0
     """The signed version, counted from 1, that no longer binds since another variant was taken."""
 
+    @property
+    def answered(self) -> dict[str, Reply]:
+        """The replies that are more than a remark. Only these may change a status or the order."""
+        return {key: reply for key, reply in self.replies.items() if reply.answer or reply.choice}
+
     def with_reply(self, decision_id: str, reply: Reply) -> OwnWords:
         """Return a copy with this reply to a decision; a blank reply removes the earlier one."""
         replies = {**self.replies, decision_id: reply}

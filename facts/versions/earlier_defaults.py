@@ -62,7 +62,7 @@ def keeps_idle_host(design: Design, site: str) -> bool:
     """Tell whether the switch that a site's standalone hosts share was decided, and so are they."""
     return any(
         topic_of_id(key) == SHARED_SWITCH and (not reply.sites or site in reply.sites)
-        for key, reply in design.own_words.replies.items()
+        for key, reply in design.own_words.answered.items()
     )
 
 
@@ -82,5 +82,5 @@ def keeps_backups_local(design: Design) -> bool:
 
 
 def _records_without_subject(design: Design, topic: str) -> list[Reply]:
-    replies = design.own_words.replies.items()
+    replies = design.own_words.answered.items()
     return [reply for key, reply in replies if topic_of_id(key) == topic and not reply.topic]

@@ -140,7 +140,9 @@ def _stored_reply_id(advice: Advice, condition: Condition, whole_id: str) -> str
     ids = [*denials, _own_id(advice, condition), whole_id]
     if condition.proviso is Proviso.ROUND_TRIP:
         ids += (id_from_topic_and_facts("provision", facts) for facts in _ROUND_TRIP_OF_1_6)
-    return next((key for key in ids if key in replies), "")
+    stored = [key for key in ids if key in replies]
+    # A remark for one site must not hide an answer that was given for all.
+    return min(stored, key=lambda key: key not in advice.design.own_words.answered, default="")
 
 
 def _denies_present_figure(advice: Advice, condition: Condition, reply_id: str) -> bool:

@@ -258,7 +258,7 @@ def _evaluate_with_replies(advice: Advice) -> Assessment:
     """Evaluate a blueprint, and once more if the customer has denied one of its conditions."""
     blueprint = blueprint_of(advice)
     assessment = evaluate(blueprint)
-    if not advice.design.own_words.replies:
+    if not advice.design.own_words.answered:
         return assessment
     asked = [*asked_conditions(advice, assessment.rows, assessment.unchecked)]
     confirmed, denied = (
