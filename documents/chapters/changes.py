@@ -128,14 +128,18 @@ def approval_signature_table(context: Context) -> Iterator[str]:
         "approver": ""
     }
     dates = {}
-    if is_approved(context):
+    labels = {role: context.text(f"report.role.{role}") for role in names}
+    version, state = _current_version_name_and_state(context)
+    if state == "reassessed":  # the approver has not seen today's results
+        labels["approver"] = context.text(
+            "revision.approver.reassessed",
+            version=_format_version_name(context, version, ".inside"),
+        )
+    if state != "pending":
         signature = context.advice.design.signed[-1]
         names["approver"] = escape(signature.signer)
         dates = dict.fromkeys(("author", "approver"), signature.date)
-    rows = [
-        [context.text(f"report.role.{role}"), name or " ", dates.get(role, " "), " "]
-        for role, name in names.items()
-    ]
+    rows = [[labels[role], name or " ", dates.get(role, " "), " "] for role, name in names.items()]
     yield table(context.column_headings("role", "name", "date", "signature"), rows)
 
 

@@ -12,6 +12,7 @@ state.approved: {en: approved, ja: 承認済み}
 state.approved-by: {en: "approved by {name}", ja: "承認済み ({name})"}
 state.pending: {en: not yet approved, ja: 承認待ち}
 state.reassessed: {en: reassessed since its approval, ja: 承認後に再判定}
+approver.reassessed: {en: "Approver of {version}, before the reassessment", ja: "承認 (再判定前の{version})"}
 column.state: {en: Status, ja: 状態}
 column.kind: {en: Area, ja: 区分}
 none: {en: The design is unchanged., ja: 設計内容に変更はない。}
@@ -56,6 +57,9 @@ because.knowledge: {en: Reassessed with newer guidance., ja: 新しい知見に�
 because.calendar: {en: Reassessed because dates have passed., ja: 期日の経過に伴い再判定。}
 
 brief: {en: "{item}: from {was} to {now}.", ja: "{item}を{was}から{now}に変更。"}
+name.site: {en: Site name, ja: サイト名}
+name.workload: {en: System name, ja: システム名}
+brief.renamed: {en: "Renamed “{was}” to “{now}”.", ja: "「{was}」の名前を「{now}」に変更。"}
 brief.new: {en: "{item}: now {now}.", ja: "{item}を追加 ({now})。"}
 brief.quoted: {en: "{item}: from “{was}” to “{now}”.", ja: "{item}を「{was}」から「{now}」に変更。"}
 brief.arisen: {en: "{item}: now “{now}”.", ja: "{item}が「{now}」に該当。"}

@@ -14,6 +14,7 @@ from facts.sections.left_out import LeftOut
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import changes_since_signing, signed
 from knowledge.search.proposals.variants import recommended
+from screens.session.design_edits import Place, with_answers_at_place, with_site_or_workload_renamed
 
 SIGNED_ON, TODAY = "2026-12-04", "2026-12-26"
 
@@ -201,6 +202,94 @@ def test_the_calendar_is_named_as_the_cause():
     assert set(areas) == {"Results", "Risks"}
     assert all("a date has passed" in row[2] for rows in areas.values() for row in rows)
     assert "the order list" in lead.partition("Unchanged")[2]
+
+
+@pytest.mark.parametrize(
+    ("language", "role"),
+    [
+        ("en", "Approver of version 1.0, before the reassessment"),
+        ("ja", "承認 (再判定前の第 1.0 版)"),
+    ],
+)
+def test_a_reassessed_version_says_who_approved_which_version_and_when(language, role):
+    context = context_of(first(), language, "2032-01-01")
+    assert cells(changes.approval_signature_table(context))[-1] == [role, "Sato", SIGNED_ON, ""]
+
+
+def test_a_risk_that_disappears_is_no_reassessment_but_is_told_beside_an_edit():
+    (version,) = first().signed
+    advised = (*version.advised, ("device-must-sign/site:Main", "warning"))
+    earlier = replace(first(), signed=(replace(version, advised=advised),))
+    assert changes.is_approved(context_of(earlier))
+    edited = context_of(revised(design(hosts=4), earlier))
+    assert any("newer guidance" in now for _, _, now in section(edited)[1]["Risks"])
+    assert cells(changes.approval_signature_table(edited))[-1] == ["Approver", "", "", ""]
+
+
+@cache
+def two_sites():
+    text = """schema: 1
+sites:
+- {name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+- {name: DR, role: dr, host_release: 2025, host_count: 1}
+links:
+- {between: [Main, DR], replica_mbps: 100}
+workloads:
+- {name: Apps, site: Main, product: other, instances: 12, tolerated: {outage: 15 min}}
+- {name: Web, site: Main, product: other, depends_on: Apps, survive: {site: yes}}
+"""
+    return sign(parse(text).design)
+
+
+def renamed(own, kind, *steps):
+    for old, new in steps:
+        own = with_site_or_workload_renamed(own, Place(kind, (old,)), new)
+    return parse(write(own)).design
+
+
+@pytest.mark.parametrize(
+    ("kind", "steps"),
+    [
+        ("workload", [("Apps", "Tills")]),
+        ("workload", [("Apps", "X"), ("Web", "Apps"), ("X", "Web")]),
+        ("site", [("Main", "Aachen")]),
+    ],
+)
+def test_renaming_hides_no_edit(kind, steps):
+    edited = two_sites()
+    for place, answers in (
+        (Place("workload", ("Apps",)), {"tolerated.outage": 8 * 3600}),
+        (Place("site", ("Main",)), {"host_count": 4}),
+        (Place("link", ("DR", "Main")), {"replica_mbps": 50}),
+    ):
+        edited = with_answers_at_place(edited, place, answers)
+    plain, with_new_name = (
+        {
+            area: sorted(row[1:] for row in rows)
+            for area, rows in section(context_of(own))[1].items()
+        }
+        for own in (edited, renamed(edited, kind, *steps))
+    )
+    assert len(plain["Conditions"]) == 3
+    assert [steps[0][0], steps[-1][1]] in with_new_name.pop("Scope")
+    assert with_new_name == plain
+
+
+def test_renaming_a_system_on_which_another_depends_keeps_the_approval():
+    assert changes.is_approved(context_of(renamed(two_sites(), "workload", ("Apps", "Tills"))))
+
+
+def test_a_name_that_is_used_again_hides_no_added_or_removed_system():
+    def compared(own):
+        return changes_since_signing(recommended(own, TODAY), TODAY).answers
+
+    apps, _ = two_sites().workloads
+    later = renamed(two_sites(), "workload", ("Apps", "Tills"))
+    grown = compared(replace(later, workloads=(*later.workloads, apps)))
+    assert grown.added == (("workload", "Apps"),)
+    assert "Tills" not in {own.name for own in grown.answers}
+    shrunk = renamed(replace(two_sites(), workloads=(apps,)), "workload", ("Apps", "Web"))
+    assert len(compared(shrunk).removed) == 1
 
 
 def test_newer_knowledge_is_compared_with_what_was_signed():

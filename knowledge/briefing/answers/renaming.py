@@ -99,8 +99,10 @@ def _old_and_new_names(before: Advice, after: Advice, names: Names) -> Iterator[
     old_clusters, new_clusters = map(cluster_names_by_site, (before.design, after.design))
     for old, new in names.sites.items():
         yield from zip(old_clusters[old], new_clusters[new], strict=False)
-    for was, now in zip(before.design.workloads, after.design.workloads, strict=False):
-        for old_vm, new_vm in zip(was.machines, now.machines, strict=False):
+    later_machines = {own.name: own.machines for own in after.design.workloads}
+    for was in before.design.workloads:
+        machines = later_machines.get(names.later_name("workload", was.name), ())
+        for old_vm, new_vm in zip(was.machines, machines, strict=False):
             yield old_vm.name, new_vm.name
 
 

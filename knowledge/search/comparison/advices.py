@@ -210,7 +210,7 @@ def _differences_and_unchanged_count(
     were = {
         (subject, names.later_name(subject, name), about): value
         for (subject, name, about), value in before.items()
-        if whole or names.is_in_both_designs(subject, name)
+        if whole or names.is_in_both_designs(subject, names.later_name(subject, name))
     }
     differences: list[Difference[_T]] = []
     same = 0

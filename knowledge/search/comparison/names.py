@@ -8,7 +8,8 @@ from itertools import combinations
 
 from facts import dependencies, tiers
 from facts.design import Design, Entity, Link
-from facts.question_bank import by_id
+from facts.question_bank import Question, Value, by_id
+from facts.versions.signed_versions import signed_entities_by_present_name
 from knowledge.estate.blueprint.model import BUILDING_NAMES
 
 Who = tuple[str, str]
@@ -17,7 +18,7 @@ Who = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Renaming:
-    """A site or workload that has another name and is the same otherwise."""
+    """A site or workload that has another name."""
 
     subject: str
     was: str
@@ -57,8 +58,18 @@ class Names:
         """Return the name in the later design for a name in the earlier design."""
         return self.new_names.get((subject, name), name)
 
+    def later_value(self, question: Question, value: Value) -> Value:
+        """Return an earlier answer with the later names of the sites or workloads in it."""
+        if question.kind == "site":
+            return self.later_name("site", str(value))
+        if question.id == dependencies.QUESTION:
+            were = dependencies.split_depends_on_names(str(value))
+            if were != (are := [self.later_name("workload", name) for name in were]):
+                return dependencies.join_depends_on_names(are)
+        return value
+
     def is_in_both_designs(self, subject: str, name: str) -> bool:
-        """Tell whether a subject was neither added nor removed."""
+        """Tell whether a subject, given by its later name, was neither added nor removed."""
         return (subject, name) not in self._passing
 
 
@@ -70,18 +81,31 @@ def _site_and_workload_keys(design: Design) -> Iterator[Who]:
 def _new_names_by_old_name(
     before: tuple[Entity, ...], after: tuple[Entity, ...], sites: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the new names by old name. A renamed entity has the same position and answers."""
+    """Return the new names by old name. Without a record, position and answers must agree."""
+    recorded = _recorded_new_names(before, after)
     if len(before) != len(after):
-        return {}
+        return recorded
     were, are = {entity.name for entity in before}, {entity.name for entity in after}
-    return {
+    return recorded | {
         old.name: new.name
         for old, new in zip(before, after, strict=True)
-        if old.name != new.name
+        if old.name not in recorded
+        and new.name not in recorded.values()
         and old.name not in are
         and new.name not in were
         and _answers_with_sites_renamed(old, sites) == _answers_with_sites_renamed(new, {})
     }
+
+
+def _recorded_new_names(before: tuple[Entity, ...], after: tuple[Entity, ...]) -> dict[str, str]:
+    """Return the new names by old name, as ``former_name`` records them."""
+    pairs = signed_entities_by_present_name(before, after).items()
+    new_names = {old.name: name for name, old in pairs if old.name != name}
+    # What took the name of a removed entity is compared with that one, or the removal would hide.
+    were = {entity.name for entity in before}
+    while taken := were.difference(new_names).intersection(new_names.values()):
+        new_names = {old: new for old, new in new_names.items() if new not in taken}
+    return new_names
 
 
 def _answers_with_sites_renamed(entity: Entity, sites: Mapping[str, str]) -> Mapping[str, object]:

@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from itertools import pairwise
+from itertools import combinations, pairwise
 from typing import NamedTuple
 
 from facts.answers import GIVEN, Answer, resolve
 from facts.cluster_plan import FIGURES, RDMA_ANSWERS
+from facts.design import Link
 from facts.sections.signatures import Signature
 from facts.versions.signed_versions import design_stored_in_signature
 from knowledge.advice import Advice
@@ -145,6 +146,11 @@ class ChangedResult:
     causes: tuple[str, ...]
     subjects: tuple[Match, ...]
 
+    @property
+    def has_lapsed(self) -> bool:
+        """Whether the result is gone, and no edit removed it."""
+        return not self.now and EDIT not in self.causes
+
 
 class ChangedAnswer(NamedTuple):
     """An answer about one subject that differs between two versions."""
@@ -268,20 +274,20 @@ class Revision:
             )
             for key, now in later.items():
                 was = earlier[key]
-                value = was.value
-                if now.question.kind == "site":
-                    value = self.name_changes.later_name("site", str(value))
+                value = self.name_changes.later_value(now.question, was.value)
                 given = GIVEN in (was.status, now.status)
                 differs = value != now.value or was.preset != now.preset
                 if given and differs and key not in _SAID_ELSEWHERE:
                     yield ChangedAnswer(match, was, now, self._may_be_proposal(match, now))
 
     def _link_matches(self) -> Iterator[Match]:
-        sites = {site.name for site in self.before.design.sites}
-        sites &= {site.name for site in self.after.design.sites}
-        links = (*self.before.design.links, *self.after.design.links)
-        for name in dict.fromkeys(link.name for link in links if sites >= set(link.between)):
-            yield Match(("link", name), ("link", name))
+        before, names = self.before.design, self.name_changes
+        sites = (site.name for site in before.sites if ("site", site.name) not in names.removed)
+        stated = {link.name for link in (*before.links, *self.after.design.links)}
+        for was in (Link(ends).name for ends in combinations(sites, 2)):
+            now = names.later_name("link", was)
+            if stated & {was, now}:
+                yield Match(("link", was), ("link", now))
 
     def _may_be_proposal(self, match: Match, answer: Answer) -> bool:
         """Tell whether a changed answer may come from the advisor and not from the user."""

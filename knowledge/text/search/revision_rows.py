@@ -35,6 +35,7 @@ class Change:
     note: str = ""
     causes: tuple[str, ...] = (EDIT,)
     brief: str = ""
+    affects_approval: bool = True
 
 
 @dataclass(frozen=True)

@@ -48,14 +48,27 @@ class ScopeChanges(RevisionWording):
                 brief=brief,
             )
         yield from self._site_list_change()
+        yield from self._renamings()
+
+    def _renamings(self) -> Iterator[Change]:
+        """Yield a row for each new name. Only a site's is an edit, since it names the clusters."""
+        for own in self.revision.name_changes.renamed:
+            if own.subject == "site" or self.revision.after.design.workload(own.now).has_typed_name:
+                yield Change(
+                    self._revision_phrase(f"name.{own.subject}"),
+                    own.was,
+                    own.now,
+                    brief=self._revision_phrase("brief.renamed", was=own.was, now=own.now),
+                    affects_approval=own.subject == "site",
+                )
 
     def _site_list_change(self) -> Iterator[Change]:
         """Yield a row if the sites differ. If there are many, it names only those that changed."""
         were = [site.name for site in self.revision.before.design.sites]
         are = [site.name for site in self.revision.after.design.sites]
-        if set(were) != set(are):
-            gone = [name for name in were if name not in are]
-            new = [name for name in are if name not in were]
+        gone = [name for name in were if ("site", name) in self.revision.name_changes.removed]
+        new = [name for name in are if ("site", name) in self.revision.name_changes.added]
+        if gone or new:
             if len(were) <= FEW and len(are) <= FEW:
                 gone, new = were, are
             yield Change(

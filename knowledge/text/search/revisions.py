@@ -63,6 +63,11 @@ _LEADING = ("platform", "host_storage", "pair", "second_copy", "witness", "guest
 """The decisions that a customer notices."""
 
 
+def _causes_affecting_approval(changes: dict[str, list[Change]]) -> set[str]:
+    rows = (row for own in changes.values() for row in own if row.affects_approval)
+    return {cause for row in rows for cause in row.causes}
+
+
 @dataclass(frozen=True)
 class Changes(RevisionWording):
     """The changes from one version of a design to the next, worded in one language."""
@@ -87,10 +92,10 @@ class Changes(RevisionWording):
             changes = {"scope": scope, **changes}
         if words := list(self._background_and_reply_changes()):
             changes["words"] = words
-        if not any(changes.values()):
+        if not _causes_affecting_approval(changes):
             changes["answers"] = list(self._answer_changes(proposals=True))
         # After an edit, a reassessment of the signed design no longer describes this one.
-        if complete and not any(EDIT in row.causes for rows in changes.values() for row in rows):
+        if complete and EDIT not in _causes_affecting_approval(changes):
             changes["verdicts"] = changes["verdicts"] or list(self._reassessed_requirements())
             for kind, row in self._reassessed_conclusions():
                 changes.setdefault(kind, []).append(row)
@@ -98,10 +103,8 @@ class Changes(RevisionWording):
 
     @cached_property
     def causes_with_changes(self) -> list[str]:
-        """The causes of the revision that led to at least one of the listed changes."""
-        found = {
-            cause for rows in self.changes_by_kind.values() for row in rows for cause in row.causes
-        }
+        """The causes of the revision that led to a change which affects the approval."""
+        found = _causes_affecting_approval(self.changes_by_kind)
         return [cause for cause in self.revision.causes if cause in found]
 
     def headline(self) -> str:
@@ -139,6 +142,7 @@ class Changes(RevisionWording):
         """Return what was changed and what follows from it, in a few sentences."""
         kinds = self.changes_by_kind
         made = [*kinds.get("scope", ()), *kinds["answers"], *kinds.get("words", ())]
+        made.sort(key=lambda row: not row.affects_approval)  # new names must not crowd out an edit
         follows = [*kinds.get("verdicts", ())[:1], *kinds.get("order", ())]
         follows += kinds.get("placement", ())
         follows = follows or [*kinds["choices"], *kinds["risks"]]
@@ -283,7 +287,8 @@ class Changes(RevisionWording):
                 for severities in self.revision.states[0].finding_severities_by_subject().values()
             )
             if subjects := [it for it in change.subjects if it.was != NOBODY or not is_known]:
-                yield self._row_for_changed_result(change, label, subjects, "revision.severity")
+                row = self._row_for_changed_result(change, label, subjects, "revision.severity")
+                yield replace(row, affects_approval=not change.has_lapsed)
 
     def _row_for_changed_result(
         self, change: ChangedResult, label: str, subjects: Sequence[Match], area: str
