@@ -89,3 +89,14 @@ def test_a_remark_stays_with_its_open_miss():
         (own.earlier_id, own.reply.remark, own.is_made) for own in decisions if own.reply.remark
     ]
     assert remarks == [("missed-0b253e31", "Ask the board in March.", False)]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stem", ["backup-for-replicas", "dhcp-in-azure", "replicated-controllers"])
+def test_a_signed_order_stays_although_we_now_propose_another(stem):
+    test_the_design_opens_whole(f"{stem}.signed")
+    advice = advice_on(f"{stem}.signed")
+    expected = dict(advice.design.signed[-1].ordered)
+    if stem == "dhcp-in-azure":
+        expected["azure-instance// Main"] = "8"  # two controllers and six others, without DHCP
+    assert dict(order_list_for_signature(advice)) == expected
