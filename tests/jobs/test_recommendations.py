@@ -134,7 +134,7 @@ def test_each_guest_cluster_is_judged_by_its_own_requirements():
     both = design(
         ARRAY, f"{FCI}, tolerated: {{outage: 1 min}}", f"{FCI}, tolerated: {{outage: 30 min}}"
     )
-    needed, needless = listed(both, LAYERS)
+    needless, needed = listed(both, LAYERS)
     assert [own["choices"][0]["id"] for own in (needed, needless)] == ["two-layers", "hosts-only"]
     assert "RTO when a host fails (1 min)" in needed["reason"]
     assert assess(choose(both, needless["id"], "hosts-only")).status == "met"
@@ -155,7 +155,7 @@ def test_a_guest_cluster_that_a_dependant_needs_is_kept():
 def test_advice_that_is_not_followed_is_said_before_and_after_the_decision():
     given = released("two-layers")
     before, after = assess(given), assess(taken(given, LAYERS, "two-layers"))
-    row = decisions(report(before))[-1]
+    row = decisions(report(before))[0]
     assert row["We recommend"].startswith("The host cluster alone. No requirement needs")
     assert row["Alternative"].startswith("Keep the guest cluster.")
     assert row["Alternative"].endswith("in this design")
@@ -170,7 +170,7 @@ def test_advice_that_is_not_followed_is_said_before_and_after_the_decision():
         assert (result.status, result.exit_status) == ("met", 0)
         assert report(result).count("The host cluster alone.") == 1
         assert "follows these recommendations" not in report(result)
-        assert result.to_dict()["customer_decisions"][-1]["advice"] == "not-followed"
+        assert result.to_dict()["customer_decisions"][0]["advice"] == "not-followed"
 
 
 def test_a_choice_that_1_7_recommended_is_not_called_against_our_advice():

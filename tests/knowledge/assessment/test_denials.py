@@ -223,7 +223,7 @@ def test_only_another_stated_answer_sets_a_stated_one_aside(stated, question, va
 @pytest.mark.parametrize("standing", ["yes", "no"])
 @pytest.mark.parametrize("copy", [*WHOLE_MACHINES, "backup-restore"])
 @pytest.mark.parametrize("target", ["2012", "2012R2", "2019", "2022"])
-def test_no_whole_machine_is_sure_to_start_on_older_hosts(target, copy, standing):
+def test_only_a_vm_built_for_older_hosts_is_sure_to_start_there(target, copy, standing):
     offsite = {"backup": "yes", "backup_hours": 24, "lead_hours": 2, "restore_mb_s": 200}
     workload = {
         "guest_system": "2012R2",
@@ -233,4 +233,9 @@ def test_no_whole_machine_is_sure_to_start_on_older_hosts(target, copy, standing
     }
     sites = {"A": {"standing": standing, "offsite": offsite}, "B": {"host_release": target}}
     assessment = assessment_of(advise(sized_design({**sites, "APP": workload}), AS_OF))
-    assert assessment.recovery_row("APP", Event.SITE, Measure.RTO).status != "met"
+    is_new_replica = standing == "no" and copy in WHOLE_MACHINES
+    version = {"2019": "9.0", "2022": "10.0"}.get(target, "") if is_new_replica else ""
+    assert assessment.blueprint.workloads["APP"].machine_version == version
+    assert (assessment.recovery_row("APP", Event.SITE, Measure.RTO).status == "met") == bool(
+        version
+    )
