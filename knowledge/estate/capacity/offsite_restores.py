@@ -6,10 +6,10 @@ from collections.abc import Iterable, Mapping
 from itertools import accumulate
 from math import ceil, inf
 
-from knowledge.estate.blueprint.backup import HOUR_S
+from knowledge.estate.blueprint.backup import HOUR_S, OffsiteBackup
 from knowledge.estate.blueprint.model import Blueprint, Event, Role, Workload
 from knowledge.estate.blueprint.size import Size
-from knowledge.estate.capacity.backup_store import BITS, MB_PER_GB
+from knowledge.estate.capacity.backup_store import BITS, MB_PER_GB, PORTS
 from knowledge.estate.capacity.replication import next_sold_mbps
 from knowledge.estate.capacity.restore_schedule import RESTORE_TIME
 from knowledge.guidance import figure
@@ -110,3 +110,14 @@ def sites_of_restores(blueprint: Blueprint, lost: Iterable[str]) -> dict[str, st
     """Return the second site at which each lost site is restored, where its backup is at one."""
     copies = {site: blueprint.sites[site].backup.offsite for site in lost}
     return {site: copy.place.site for site, copy in copies.items() if copy and copy.place.site}
+
+
+def needs_fast_ports(copy: OffsiteBackup) -> bool:
+    """Tell whether a restore through ports of 1 Gbps would miss an RTO."""
+    return copy.restore_mbps > figure(PORTS, "ordinary_mb_s") * BITS
+
+
+def sites_restoring_through_fast_ports(blueprint: Blueprint) -> set[str]:
+    """Return the sites that need more than 1 Gbps to restore another site in time."""
+    copies = (site.backup.offsite for site in blueprint.sites.values())
+    return {own.place.site for own in copies if own and own.place.site and needs_fast_ports(own)}

@@ -51,6 +51,7 @@ from knowledge.search.proposals.answers.site_loss import (
 )
 from knowledge.search.proposals.answers.tiny_sites import (
     propose_1_gbps_network_if_tiny,
+    proposed_ports_suit_restores,
     without_1_gbps_network_proposals,
 )
 from knowledge.search.proposals.candidates import SMALL_ESTATE
@@ -98,6 +99,7 @@ def advice_with_completed_proposals(
         basis, advice = advice, step(advice, sized=True)
     for _ in range(_MAX_CORRECTIONS):
         is_sized = not sized or _added_controller_sites(basis) == _added_controller_sites(advice)
+        is_sized &= proposed_ports_suit_restores(basis, advice)
         if is_sized and _with_safeguards(design, basis) == _with_safeguards(design, advice):
             break
         basis, advice = advice, step(advice, sized=sized)

@@ -152,10 +152,34 @@ def test_a_confirmation_of_1_8_holds_at_any_speed():
 
 
 @pytest.mark.sweep_repeats
+@pytest.mark.parametrize(("disk_gb", "is_slow"), [(TEN_TB, False), (2000, True)])
 @pytest.mark.parametrize("site", [{}, AT_FAR])
-def test_the_ports_proposed_for_a_tiny_second_site_fail_no_restore(site):
+def test_the_ports_proposed_for_a_tiny_second_site_fail_no_restore(site, disk_gb, is_slow):
     shop = REPLICATED | {"name": "Shop", "disk_gb": 100}
-    assert assess(estate(None, RESTORED, site, more=[shop])).assessment.status == "met"
+    result = assess(estate(None, RESTORED | {"disk_gb": disk_gb}, site, more=[shop]))
+    assert result.status == "met"
+    assert result.assessment.blueprint.sites["Main"].backup.offsite.place.site == "Far"
+    assert (
+        result.advice.design.proposed["site:Far"].get("adapters_speed") == "below-10"
+    ) == is_slow
+
+
+@pytest.mark.sweep
+def test_proposed_ports_cap_a_restore_like_specified_ones():
+    shop = REPLICATED | {"name": "Shop", "disk_gb": 100}
+    fast = {"offsite": AT_FAR["offsite"] | {"restore_mb_s": 500}}
+    for far in ({}, {"adapters_speed": "below-10"}):
+        result = assess(estate(None, RESTORED | {"disk_gb": 2000}, fast, far, [shop]))
+        assert result.assessment.blueprint.sites["Main"].backup.offsite.restore_mb_s == 100
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(("disk_gb", "place"), [(TEN_TB, "third-place"), (2000, "second-site")])
+def test_no_copy_is_proposed_behind_ports_that_miss_the_rto(disk_gb, place):
+    slow = {"adapters_speed": "below-10"}
+    result = assess(estate(None, RESTORED | {"disk_gb": disk_gb}, far=slow))
+    assert result.advice.design.proposed["site:Main"]["offsite.new_store"] == place
+    assert result.status == "met"
 
 
 @pytest.mark.sweep_repeats

@@ -248,15 +248,15 @@ def _with_restore_figures(
 
 def _limited_by_ports(advice: Advice, copy: OffsiteBackup) -> OffsiteBackup:
     """Return a copy with the restore speed that a slow network at its second site allows."""
-    if not (copy.place.site and copy.restore_mb_s):
-        return copy
-    site = advice.design.site(copy.place.site)
-    question = port_speed_question_id(resolved_answers_of(advice).sites[site.name])
-    # Ports that we propose serve that site's own hosts; the condition names what new ones need.
-    is_proposed = question in advice.design.proposed.get(f"site:{site.name}", {})
-    if is_proposed or site.as_specified.answers.get(question) != "below-10":
+    if not (copy.place.site and copy.restore_mb_s and has_slow_ports(advice, copy.place.site)):
         return copy
     return replace(copy, restore_mb_s=min(copy.restore_mb_s, figure(PORTS, "ordinary_mb_s")))
+
+
+def has_slow_ports(advice: Advice, site: str) -> bool:
+    """Tell whether a site's ports are below 10 Gbps, whether specified or proposed."""
+    answers = resolved_answers_of(advice).sites[site]
+    return answers[port_speed_question_id(answers)].value == "below-10"
 
 
 def _limited_by_link(blueprint: Blueprint, copy: OffsiteBackup, link: Replication) -> OffsiteBackup:

@@ -19,6 +19,7 @@ from knowledge.estate.blueprint.parts import Area, Ownership, place_of_site
 from knowledge.estate.capacity.offsite_restores import (
     OFFSITE_PROPOSAL,
     disaster_recovery_deadlines,
+    needs_fast_ports,
     seconds_allowed_for_replacement_hosts,
     tightest_disaster_rpo,
 )
@@ -28,6 +29,7 @@ from knowledge.estate.planning.clusters import build_link
 from knowledge.estate.planning.other_makers.backup_copy import (
     NEW_PLACES,
     has_backups,
+    has_slow_ports,
     new_offsite_backup,
     site_for_backup_copy,
 )
@@ -36,6 +38,7 @@ from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import other_site_for_second_copy, resolved_answers_of
 from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
+from knowledge.search.proposals.answers.tiny_sites import SPEED
 from knowledge.search.proposals.open_points import TWO_PLACES, Proposed, is_unanswered
 from knowledge.search.trials import MISSED
 
@@ -152,12 +155,15 @@ def _can_wait_for_restore(advice: Advice, site: Entity, names: list[str]) -> boo
 
 
 def place_for_backup_copy(advice: Advice, site: str) -> str:
-    """Return the second site if its link has room or is still to be sized, else a third place."""
+    """Return the second site if its link and ports suffice or are open, else a third place."""
     blueprint = blueprint_of(advice)
     if not (target := site_for_backup_copy(blueprint, advice.design, site)):
         return Area.THIRD.value
     link, answers = build_link(advice, site, target), resolved_answers_of(advice).sites[site]
     copy = new_offsite_backup(blueprint, site, answers, place_of_site(target))
+    are_ports_open = advice.is_proposed("site", target, SPEED)
+    if needs_fast_ports(copy) and has_slow_ports(advice, target) and not are_ports_open:
+        return Area.THIRD.value
     if link.mbps:
         replicas = advice.once("traffic of replicas", lambda: replicas_by_route(blueprint))
         has_room = link_with_backup(blueprint, replicas, site, copy).line_needed <= link.mbps

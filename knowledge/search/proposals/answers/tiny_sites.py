@@ -12,6 +12,7 @@ from knowledge.estate.blueprint.cable_plan import SWITCHES
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.backup_store import PORTS
+from knowledge.estate.capacity.offsite_restores import sites_restoring_through_fast_ports
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.estate.planning.reader import stated_number_or_none
@@ -50,6 +51,15 @@ def propose_1_gbps_network_if_tiny(advice: Advice, site: Entity) -> dict[str, Va
     return {key: value for key, value in answers.items() if is_unanswered(site.answers, key)}
 
 
+def proposed_ports_suit_restores(basis: Advice, advice: Advice) -> bool:
+    """Tell whether the ports proposed from ``basis`` still suit the off-site backups."""
+    before, now = (sites_restoring_through_fast_ports(blueprint_of(own)) for own in (basis, advice))
+    return all(
+        propose_1_gbps_network_if_tiny(basis, site) == propose_1_gbps_network_if_tiny(advice, site)
+        for site in map(advice.design.site, before ^ now)
+    )
+
+
 def without_1_gbps_network_proposals(proposed: Mapping[str, Value]) -> dict[str, Value]:
     """Return a site's proposals without 1 Gbps and the single switch; a change may outgrow them."""
     ordinary = ((SPEED, ORDINARY), (SWITCHES, 1))
@@ -82,7 +92,9 @@ def _has_link_faster_than_1_gbps(blueprint: Blueprint, site: str) -> bool:
 
 
 def _backup_restores_faster_than_1_gbps(blueprint: Blueprint, site: str) -> bool:
-    """Return whether the site's backup store restores faster than 1 Gbps ports can carry."""
+    """Return whether a backup kept at the site restores faster than 1 Gbps ports can carry."""
+    if site in sites_restoring_through_fast_ports(blueprint):
+        return True
     backup = blueprint.sites[site].backup
     return bool(backup.store) and (backup.restore_mb_s or 0) > figure(PORTS, "ordinary_mb_s")
 
