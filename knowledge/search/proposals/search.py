@@ -18,12 +18,14 @@ from knowledge.search.proposals.answers.azure_instead import (
 from knowledge.search.proposals.answers.controllers import without_third_controllers
 from knowledge.search.proposals.answers.offsite_backup import with_restore_where_peers_do_not_serve
 from knowledge.search.proposals.answers.offsite_fallbacks import (
+    dhcp_servers_with_the_only_replica,
     unknown_disaster_recovery_rows,
     workloads_copied_offsite_despite_copy_site,
 )
 from knowledge.search.proposals.answers.protection import (
     may_propose_protection,
     propose_protection_for_misses,
+    with_dhcp_failover_instead_of_replica,
 )
 from knowledge.search.proposals.answers.savings import with_single_standbys, with_sql_standard
 from knowledge.search.proposals.candidates import (
@@ -128,6 +130,7 @@ class Completer:
                     with_azure_where_restore_misses,
                     with_restore_where_azure_rpo_unknown,
                     with_restore_where_peers_do_not_serve,
+                    with_dhcp_failover_instead_of_replica,
                 )
             )
             rivals = [other for other in others if other is not first]
@@ -179,6 +182,7 @@ def _protection_sort_key(advice: Advice) -> tuple[int, ...]:
         len(workloads_copied_offsite_despite_copy_site(advice)),
         # among equals, a restored DHCP server is better than a condition
         len([*conditions_on_dhcp_outside_azure(blueprint_of(advice))]),
+        len(dhcp_servers_with_the_only_replica(advice)),
     )
 
 

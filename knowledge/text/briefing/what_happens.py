@@ -71,6 +71,8 @@ def way_outage_and_loss_entries(
     loss = _worst_case_duration_text(cell.loss, "loss", language)
     if cell.stateless_image:
         loss = phrase("briefing.loss.stateless", language)
+    if cell.way is Way.AZURE_ADDRESSES:
+        loss = phrase("briefing.loss.left-behind", language)
     if cell.way.stays_down:
         outage = loss = _NO_FIGURE
         if cell.standing is Standing.NOT_REQUIRED:

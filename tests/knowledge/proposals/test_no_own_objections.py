@@ -4,6 +4,7 @@ from random import Random
 
 import pytest
 
+from hyperv_ha_advisor import report
 from knowledge.estate.assessment.conditions import conditions_on_unstated_facts
 from tests.support.design_files import assess_file, is_plainly_met, rows_of
 
@@ -60,6 +61,22 @@ def test_dhcp_is_a_condition_where_the_only_host_fails_over_to_azure():
         AZURE, {"Main": {"host_count": 1}, "All": {"tolerated": {"outage": "8 h"}}}
     )
     assert (result.status, asks_for_dhcp(result)) == ("met", True)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("site", [{"host_count": 2}, {}])
+def test_no_larger_hosts_are_ordered_for_dhcp(site):
+    result = assess_file(AZURE, {"Main": site, "All": {"tolerated": {"outage": "8 h"}}})
+    assert (result.status, built(result, "DHCP").deployment) == ("met", "dhcp-failover")
+    # The VMs have 64 GB, and each host carries half of them.
+    assert result.advice.design.proposed["site:Main"]["host_memory"] < 64
+
+
+@pytest.mark.sweep
+def test_the_row_of_dhcp_says_what_is_lost():
+    text = report(assess_file(AZURE))
+    assert "leases are not carried over" in text
+    assert "no upper bound" not in text
 
 
 def test_leases_count_only_against_an_rpo_of_their_own():

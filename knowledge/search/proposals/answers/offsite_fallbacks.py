@@ -44,3 +44,18 @@ def workloads_with_unrequested_offsite_copy(advice: Advice) -> set[str]:
             for override in advice.design.workload(name).overrides
         )
     }
+
+
+def dhcp_servers_with_the_only_replica(advice: Advice) -> list[str]:
+    """Return the DHCP servers that replicate between hosts whose other VMs rely on Azure."""
+    blueprint = blueprint_of(advice)
+    return [
+        name
+        for name, server in blueprint.workloads.items()
+        if server.is_left_to_azure and any(vm.is_replica for vm in server.machines)
+        if all(
+            blueprint.workloads[vm.workload].is_left_to_azure
+            for vm in blueprint.machines_on(server.cluster)
+            if vm.is_replica
+        )
+    ]

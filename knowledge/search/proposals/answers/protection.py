@@ -34,6 +34,7 @@ from knowledge.search.proposals.answers.deployments import (
     prefers_two_local_members,
 )
 from knowledge.search.proposals.answers.offsite_fallbacks import (
+    dhcp_servers_with_the_only_replica,
     workloads_copied_offsite_despite_copy_site,
 )
 from knowledge.search.proposals.open_points import (
@@ -123,6 +124,19 @@ def workloads_or_providers_have_protection_to_try(advice: Advice, names: Collect
 def has_protection_to_try(advice: Advice, name: str) -> bool:
     """Return whether a deployment, a member or a witness could be proposed for a workload."""
     return any(_protections_to_try(advice.design, blueprint_of(advice), name))
+
+
+def with_dhcp_failover_instead_of_replica(advice: Advice, protection: Proposed) -> Proposed:
+    """Return the protection with a partner for each DHCP server that alone needs Hyper-V Replica.
+
+    Hosts that replicate to each other are sized to carry all VMs, which a partner does not need.
+    """
+    result = dict(protection)
+    for name in dhcp_servers_with_the_only_replica(advice):
+        if answers := next(_protections_to_try(advice.design, blueprint_of(advice), name), None):
+            key = f"workload:{name}"
+            result[key] = {**result.get(key, {}), **answers}
+    return result
 
 
 def _take_next_untried_protections(
