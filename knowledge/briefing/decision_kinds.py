@@ -40,7 +40,12 @@ class Decision:
     is_postponed: bool = False
     """Whether its choices are beyond the budget, and searched only when the user asks."""
     whole: Decision | None = None
-    """The decision of which this is a part. Release 1.7 asked it as one, so its id stays valid."""
+    """The decision of which this is a part. An earlier release asked it, so its id stays valid."""
+
+    @property
+    def wholes(self) -> tuple[Decision, ...]:
+        """The decisions of which this is a part, the narrowest first."""
+        return (self.whole, *self.whole.wholes) if self.whole else ()
 
     @property
     def id(self) -> str:

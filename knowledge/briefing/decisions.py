@@ -147,7 +147,7 @@ def _arises_with_proposals(advice: Advice, trade: kinds.Trade) -> bool:
 
 
 def _is_answered(advice: Advice, trade: kinds.Trade) -> bool:
-    return any(own and own.id in advice.design.own_words.replies for own in (trade, trade.whole))
+    return any(own.id in advice.design.own_words.replies for own in (trade, *trade.wholes))
 
 
 def _is_same_trade(trade: kinds.Trade, other: kinds.Trade) -> bool:

@@ -95,7 +95,7 @@ def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | N
     """Return a decision that is listed in parts, or within the decision on a miss."""
     regrouped = decision_behind_id(advice, decision_id)
     for part in [regrouped] if regrouped else decisions_besides_misses(advice):
-        whole = part.whole or part
+        whole = next((own for own in part.wholes if own.id == decision_id), part)
         if decision_id in (part.id, whole.id):
             is_wider = (whole.sites, whole.workloads) != (part.sites, part.workloads)
             decision = whole if decision_id == whole.id and is_wider else part

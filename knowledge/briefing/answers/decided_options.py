@@ -107,8 +107,8 @@ def _matching_decision(before: Advice, numbered: NumberedDecision) -> Decision |
     alike = (
         own
         for part in find(before)
-        for own in (part, part.whole)
-        if own and own.topic == made.topic
+        for own in (part, *part.wholes)
+        if own.topic == made.topic
         if own.id == numbered.id
         or subjects.intersection(own.sites or own.workloads)
         or not (subjects or own.sites or own.workloads)

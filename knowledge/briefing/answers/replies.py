@@ -126,9 +126,8 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
     replies = advice.design.own_words.replies
     found: dict[str, Decision] = {}
     for part in raised:
-        is_answered_whole = isinstance(part.whole, Trade) and part.whole.id in replies
-        is_answered_whole &= part.whole is not None and part.whole.current == part.current
-        decision = part.whole if part.whole and is_answered_whole else part
+        answered = [own for own in part.wholes if isinstance(own, Trade) and own.id in replies]
+        decision = next((own for own in reversed(answered) if own.current == part.current), part)
         found[_reply_id(advice, decision)] = decision
     asked_anew = {
         site for own in found.values() if own.topic == Proviso.RESTORE_HOSTS for site in own.sites

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from facts.cluster_plan import (
@@ -68,31 +68,38 @@ def split_by_recommendation(advice: Advice, trade: Trade) -> list[Trade]:
     """Return a trade for each group of its subjects that gets the same advice."""
     entry, blueprint = trades_by_topic()[trade.topic], blueprint_of(advice)
     needs = requirements_at_stake(advice, entry, trade.workloads)
+
+    def advised(sites: list[str], names: list[str]) -> Hashable:
+        return recommendation_for(advice, entry, sites=sites, workloads=names, needs=needs)
+
+    def loses_only_tests(sites: list[str], names: list[str]) -> bool:
+        return are_test_systems(advice, names or [*blueprint.workloads_by_site[sites[0]]])
+
+    # Release 1.8 grouped the sites by what they would lose, and its ids stay valid.
+    wholes = _split(advice, trade, needs, loses_only_tests) if trade.topic == SITE_LOSS else [trade]
+    return [part for whole in wholes for part in _split(advice, whole, needs, advised)]
+
+
+def _split(
+    advice: Advice,
+    trade: Trade,
+    needs: Mapping[str, Row],
+    key: Callable[[list[str], list[str]], Hashable],
+) -> list[Trade]:
+    """Return a trade for each group of subjects whose sites and workloads give the same key."""
+    blueprint = blueprint_of(advice)
     at_site = group_by_key((blueprint.workloads[name].site, name) for name in trade.workloads)
     subjects = [([site], at_site.get(site, [])) for site in trade.sites] or [
         ([], [name]) for name in trade.workloads
     ]
-    groups = group_by_key(
-        (
-            (
-                recommendation_for(advice, entry, sites=sites, workloads=names, needs=needs),
-                # Sites that would lose only test systems keep the id that they had in 1.8.
-                trade.topic == SITE_LOSS
-                and are_test_systems(advice, names or [*blueprint.workloads_by_site[sites[0]]]),
-            ),
-            (sites, names),
-        )
-        for sites, names in subjects
-    )
+    groups = group_by_key((key(*subject), subject) for subject in subjects)
     if len(groups) <= 1:
         return [trade]
     parts = []
     for alike in groups.values():
         sites = tuple(site for own, _ in alike for site in own)
         names = tuple(name for _, own in alike for name in own)
-        part = replace(
-            trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade.whole or trade
-        )
+        part = replace(trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade)
         parts.append(_with_options(advice, part, needs))
     return parts
 
