@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from facts.question_bank import by_id
+from knowledge.estate.blueprint.backup import FROM_HOSTS, IN_GUESTS, METHOD, WORKLOAD_METHOD
 from knowledge.estate.blueprint.model import Blueprint, Denial
 from knowledge.search.changes import Change, Point
 
@@ -23,7 +24,12 @@ def changes_declared_for_denials(
             if question in by_id(entity):
                 yield Point(entity, (name,), question), value
             elif entity == "workload":
-                yield Point("site", (blueprint.workloads[name].site,), question), value
+                site = blueprint.sites[blueprint.workloads[name].site]
+                if (question, value) == (METHOD, IN_GUESTS) and site.backup.method in FROM_HOSTS:
+                    # The other systems of the site need no agents.
+                    yield Point(entity, (name,), WORKLOAD_METHOD), value
+                else:
+                    yield Point("site", (site.name,), question), value
             else:
                 for workload in sorted(blueprint.workloads_by_site[name]):
                     if blueprint.entities[workload].answers.get(question, value) != value:

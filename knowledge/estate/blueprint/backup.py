@@ -11,6 +11,8 @@ from knowledge.estate.blueprint.parts import Ownership, Place
 
 METHOD, SHARED_METHOD = "machine_backup", "shared_data_backup"
 WORKLOAD_METHOD = "backup.method"
+FROM_HOSTS = ("from-host", "server-backup")
+"""The methods of a site to which a workload can be an exception."""
 INTERVAL, RETENTION = "backup.hours", "backup.kept_days"
 RESTORE_RATE, ISOLATED = "backup.restore_mb_s", "backup.isolated"
 OWNED, HOST_TIME, LEAD_TIME = "existing.backup", "backup.host_hours", "offsite.lead_hours"

@@ -115,8 +115,8 @@ PARTIAL = dict.fromkeys(("rto", "rpo", "retention"), "at-risk")
         # 4,294,968 MB in 7 hours are 170.4 MB/s.
         ({"backup.restore_mb_s": 170}, {}, {"rto": "at-risk"}, {"backup.restore_mb_s": 171}),
         ({"backup.restore_mb_s": 100}, {}, {"rto": "not-met"}, {"backup.restore_mb_s": 171}),
-        ({}, {"second_copy.data": "iscsi"}, PARTIAL, {"machine_backup": "in-guests"}),
-        ({"guests_use_iscsi": "yes"}, {}, PARTIAL, {"machine_backup": "in-guests"}),
+        ({}, {"second_copy.data": "iscsi"}, PARTIAL, {"backup.method": "in-guests"}),
+        ({"guests_use_iscsi": "yes"}, {}, PARTIAL, {"backup.method": "in-guests"}),
         (
             {},
             CLUSTERED | {"guest_storage.iscsi": "yes"},

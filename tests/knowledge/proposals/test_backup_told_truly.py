@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from facts.design_file import parse
-from hyperv_ha_advisor import assess, report
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.subjects.unordered_backup import unordered_backup_parts
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
-from tests.support.choosing import about
+from tests.support.choosing import about, listed, taken
 
 AS_OF = "2027-01-02"
 URGENT, PATIENT = {"outage": "4 h", "loss": "30 min"}, {"outage": "6 d", "loss": "2 d"}
@@ -84,10 +84,15 @@ def test_more_never_hurts(seed):
         "link": judged({}, faster=5),
         "target": judged({}, looser=3),
     }
-    if not speed and tolerated["outage"] == "2 min" and before.assessment.status != "met":
-        del more["azure"]  # the only way to survive the site then displaces the group in the guests
     for name, after in more.items():
-        assert met_targets(before) <= met_targets(after), name
+        lost, gained = (
+            met_targets(before) - met_targets(after),
+            met_targets(after) - met_targets(before),
+        )
+        if name == "azure" and not speed and ("ERP", "site-loss", "rto") in gained:
+            # The only way to survive the site displaces the group in the guests.
+            lost -= {("ERP", "host-loss", "rto")}
+        assert not lost, name
         assert before.assessment.status != "met" or after.assessment.status == "met", name
     if before.assessment.status == "met":
         assert method(more["backup"]) == method(before)
@@ -177,3 +182,48 @@ def test_a_controller_is_restored_only_if_no_peer_serves(connected, targets, kin
         replace(design, links=(replace(design.links[0], answers={"connected": connected}),))
     )
     assert (method(result, "DC"), result.assessment.status) == (kind, "met")
+
+
+@pytest.mark.sweep
+def test_surviving_the_site_comes_before_minutes_after_a_host_failure():
+    erp = {"product": "sql-server", "tolerated": {"outage": "2 min"}, "disaster": URGENT}
+    result = assess(estate(east={"offsite": {"azure": "yes"}}, ERP=erp))
+    assert (method(result), result.status) == ("azure-site-recovery", "at-risk")
+    assert "a replica on an Azure VM" in report(result)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    "system",
+    [{"product": "oracle-database", "guest_system": "linux"}, {"product": "sharepoint"}],
+)
+def test_a_fix_backs_up_inside_only_the_systems_that_need_it(system):
+    plain = {"restore": RESTORE}
+    own = system | plain
+    design = estate(east={"machine_backup": "from-host"}, A=own, B=own, ERP=plain)
+    result = assess(taken(design, "missed", "cure"))
+    backup = result.assessment.blueprint.sites["East"].backup
+    assert (backup.method, backup.in_guests, result.status) == ("from-host", ("A", "B"), "met")
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    ("choice", "plant"),
+    [("keep-local", "site-loss-942ae3a1"), ("copy-backup", "site-loss-488d16c6")],
+)
+def test_sites_that_1_8_asked_about_together_keep_their_id(choice, plant):
+    site = {"host_release": 2025, "standing": "yes", "host_count": 2}
+    systems = [
+        {"name": "Trial", "site": "Lab", "environment": "test"},
+        {"name": "Staging", "site": "Mixed", "environment": "test"},
+        {"name": "Web", "site": "Mixed", "stateful": "no"},
+        {"name": "ERP", "site": "Plant"},
+    ]
+    whole = {"schema": 1, "as_of": AS_OF}
+    whole["sites"] = [site | {"name": name} for name in ("Lab", "Mixed", "Plant")]
+    whole["workloads"] = [own | {"product": "other"} for own in systems]
+    lab_and_mixed = "site-loss-76f8876c"  # 1.8.0 gave out all these ids
+    chosen = choose(parse(json.dumps(whole)).design, lab_and_mixed, choice)
+    found = listed(parse(write(chosen)).design, "site-loss")
+    assert {own["id"] for own in found} == {lab_and_mixed, plant}
+    assert next(own["choice"] for own in found if own["id"] == lab_and_mixed) == choice

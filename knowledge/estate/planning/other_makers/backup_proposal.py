@@ -18,6 +18,7 @@ from facts.versions.earlier_defaults import quantity_in_earlier_order
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.backup import (
     DAY_S,
+    FROM_HOSTS,
     HOUR_S,
     IN_GUESTS,
     INTERVAL,
@@ -116,7 +117,7 @@ def _backs_up_shared_data(advice: Advice, workload: Workload) -> bool:
 
 def _is_excepted_from_host_backup(advice: Advice, workload: Workload) -> bool:
     answers = resolved_answers_of(advice)
-    is_from_hosts = answers.sites[workload.site][METHOD].value in ("from-host", "server-backup")
+    is_from_hosts = answers.sites[workload.site][METHOD].value in FROM_HOSTS
     return is_from_hosts and answers.workloads[workload.name][WORKLOAD_METHOD].value == IN_GUESTS
 
 
