@@ -28,6 +28,17 @@ def quantity_in_earlier_order(design: Design, kind: Kind, site: str, of: str = "
     return int(count) if count.isdecimal() else 0
 
 
+def signed_local_terabytes(design: Design, site: str) -> int:
+    """Return the signed capacity inside a site's standalone hosts, of all media; 0 if none."""
+    signed = site_as_last_signed(design, site)
+    if signed is None:
+        return 0
+    ordered = dict(design.signed[-1].ordered)
+    keys = (f"{Kind.HOST_CAPACITY}/local/{model} {signed.name}" for model in ("", "flash"))
+    counts = (ordered.get(key, "").partition(" ")[0] for key in keys)
+    return sum(int(count) for count in counts if count.isdecimal())
+
+
 def switch_ports_in_earlier_order(design: Design) -> dict[str, dict[str, int]]:
     """Return the signed Ethernet ports by site and speed, if 1.7 or older began the order."""
     return {

@@ -75,7 +75,7 @@ def _changes_for_more_space(
     if storage.kind != "s2d" or 0 < (storage.volume_bytes or 0) < needed_gb * GIB:
         sharing = assessment.blueprint.clusters_at(cluster.site)
         needed = sum(
-            assessment.capacities[other.name].space.bytes_needed_with_moves[1] for other in sharing
+            assessment.capacities[other.name].space.bytes_to_provide() for other in sharing
         )
         volumes = site_change(cluster, "volume_gb", _space_to_provide_gb(needed, storage.kind))
         yield volumes

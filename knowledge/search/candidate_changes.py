@@ -107,6 +107,9 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
         yield from _changes_for_isolated_site(blueprint, row)
     elif row.reason == Cause.SPARE_NEEDS_CLUSTER:
         yield from _changes_to_host_platform(blueprint, blueprint.clusters[row.cluster], row)
+    elif row.reason == Cause.VENDOR_MAJORITY_LOST:
+        cluster, hosts = blueprint.clusters[row.cluster], int(dict(row.values)["needed"])
+        yield site_change(cluster, "host_count", hosts + (hosts % 2 if cluster.stretched else 0))
     elif row.reason == Cause.NO_ALTERNATE_WITNESS:
         yield site_change(blueprint.clusters[row.cluster], "witness.share", "outside")
     elif row.reason == Cause.THIRD_SITE_WITHOUT_CONTROLLER:

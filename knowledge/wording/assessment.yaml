@@ -118,6 +118,7 @@ unchecked.disk: {en: "whether the storage has enough space", ja: "必要なデ�
 unchecked.bandwidth: {en: "whether the WAN link is fast enough", ja: "回線の帯域幅が足りること"}
 unchecked.directory: {en: "the redundancy of domain controllers outside this design", ja: "本設計に含まれないドメイン コントローラーの冗長性"}
 unchecked.guest: {en: support for guests other than Windows Server, ja: Windows Server 以外のゲスト OS のサポート状況}
+unchecked.vendor-quorum: {en: "the quorum of another vendor's cluster, beyond counting its members on each host", ja: 他社製クラスターのクォーラム (ホストごとのメンバー数を除く)}
 unchecked.gpu: {en: "the model and memory of GPUs, which are not sized", ja: GPU の機種とメモリ (算定の対象外)}
 unchecked.restore-hosts: {en: replacement hosts for a restore, ja: 復元先となる代替のホスト}
 unfollowed: {en: "Preferred or planned, but not followed: {items}.", ja: "希望または計画のうち、採用していないもの: {items}。"}
@@ -165,6 +166,7 @@ reason.switch-volumes: {en: "The volumes are replicated asynchronously, so an op
 reason.force-array: {en: "No arbiter is left, so an operator has to force the other storage system online.", ja: アービターを使用できないため、担当者がもう一方のストレージ装置を強制的にオンラインにする。}
 reason.forced-hosts: {en: An operator has to start the remaining hosts by forcing quorum., ja: 残ったホストで、担当者がクラスターを強制的に起動する。}
 reason.quorum-at-second-site: {en: "If the second site is lost, the members at the first lose quorum too (votes left: {left} of {before}).", ja: "複製先のサイトが停止すると、複製元のメンバーもクォーラムを失う ({before} 票中、残り {left} 票)。"}
+reason.vendor-majority-lost: {en: "One host runs at least half of the {members} members, so its failure may stop their cluster. Keeping a majority takes {needed} hosts.", ja: "メンバー {members} 台の半数以上が同じホストで稼働するため、そのホストの障害でクラスターが停止するおそれがある。過半数を維持するには、ホストが {needed} 台必要である。"}
 reason.no-alternate-witness: {en: "After a site failover the DAG needs an alternate witness, and {name} has no Windows server outside its hosts for the share.", ja: "切り替え後の DAG には代替ミラーリング監視サーバーが必要だが、{name}には、その共有を置ける Windows サーバーがホストの外にない。"}
 reason.forced-quorum: {en: An operator has to force quorum on a remaining member., ja: 残ったメンバーで、担当者がクォーラムを強制する。}
 reason.forced-copy: {en: An operator has to force quorum and fail over to the standby server., ja: 担当者がクォーラムを強制し、待機サーバーへフェールオーバーする。}
@@ -243,6 +245,7 @@ reason.house-ratio: {en: "More than the planning ratio of {per_core} virtual pro
 reason.measured-load: {en: "The measured load, with its margin, allows only {per_core} vCPU per core and needs hosts of {cores} cores.", ja: "実測の負荷に余裕を加えると、1 コアあたり {per_core} vCPU が限度であり、ホスト 1 台に {cores} コアが必要になる。"}
 reason.exchange-ratio: {en: "Hosts that run Exchange support at most {per_core} virtual processors per core.", ja: "Exchange を稼働させるホストでは、1 コアあたり仮想プロセッサ {per_core} 個が上限である。"}
 reason.skype-ratio: {en: "Hosts that run Skype for Business support only {per_core} virtual processor per core.", ja: "Skype for Business を稼働させるホストでは、1 コアあたり仮想プロセッサ {per_core} 個が上限である。"}
+reason.disk-in-pieces: {en: "A VM cannot span standalone hosts. Each host has {share} GB, and the fullest needs up to {per_host} GB.", ja: "仮想マシンは複数のスタンドアロン ホストにまたがって配置できない。各ホストの容量は {share} GB だが、最大 {per_host} GB を必要とするホストがある。"}
 reason.disk-short: {en: The virtual disks are larger than the volumes., ja: 仮想ディスクの合計がボリュームの容量を超える。}
 reason.disk-without-reserve: {en: "The disks fit, but with checkpoints, logs and free space they may take {with_reserve} GB.", ja: "仮想ディスクは収まるが、チェックポイント、ログ、空き領域を含めると最大 {with_reserve} GB が必要になる。"}
 reason.line-to-order: {en: "No bandwidth is specified, so a WAN link that carries the changes is on the order list.", ja: 帯域幅の記入がないため、変更量を転送できる回線を調達品一覧に含めている。}
@@ -487,6 +490,7 @@ hint.partners-on-one-host: {en: "Move them to different hosts and keep them apar
 hint.figure-in-doubt: {en: "Check this against the list, then correct or confirm it.", ja: 元の一覧と照合し、修正するか現在の内容で確定する。}
 hint.goes-unnoticed: {en: "Have the guest OS restart the service, or run it on several VMs behind a load balancer.", ja: ゲスト OS 側でサービスを再起動するように設定するか、複数の仮想マシンとロード バランサーで冗長化する。}
 hint.replica-joins-unlike: {en: "Build a cluster at both sites, or use another replication method. Storage Replica inside the guests is not considered.", ja: 両方のサイトをクラスターにするか、別の複製方式を使用する。ゲスト内の記憶域レプリカは想定していない。}
+hint.vendor-majority-lost: {en: "Spread the members over more hosts.", ja: "ホストを増やし、メンバーを分散して配置する。"}
 hint.no-alternate-witness: {en: "Provide a Windows server for the alternate witness at the second site, or put the witness at a third location.", ja: "複製先のサイトに代替ミラーリング監視用の Windows サーバーを用意するか、ミラーリング監視サーバーを第 3 の拠点に置く。"}
 hint.quorum: {en: "Give each member a host of its own, and the group a witness outside them.", ja: メンバーを別々のホストに配置し、それ以外の場所にクォーラム監視を置く。}
 hint.directory-is-cut-off: {en: Add a domain controller at the site., ja: サイト内にドメイン コントローラーを追加する。}
@@ -511,6 +515,7 @@ proviso.restore-hosts.at: {en: "replacement hosts being ready in time at {sites}
 proviso.controller-at-site: {en: "a domain controller at {sites}", ja: "{sites}でのドメイン コントローラーの稼働"}
 proviso.surviving-controller: {en: "a domain controller that survives a disaster at {sites}", ja: "{sites}の被災後も使用できるドメイン コントローラーの確保"}
 proviso.database: {en: "an unlisted database for {whom}", ja: "{whom}が使用するデータベース (本設計の対象外) の保護"}
+proviso.azure-controller: {en: "a running domain controller that Azure can reach after a disaster at {sites}", ja: "{sites}の被災後も稼働し、Azure から接続できるドメイン コントローラーの確保"}
 proviso.dhcp: {en: "DHCP for the remaining clients after a failover of {sites} to Azure", ja: "{sites}を Azure へ切り替えた後に残るクライアント用の DHCP の確保"}
 proviso.azure-line: {en: "a WAN link between Azure and {sites}", ja: "{sites}と Azure を結ぶ回線の確保"}
 proviso.servers: {en: "the size of the existing servers at {sites}", ja: "{sites}の既設サーバーの仕様の確認"}

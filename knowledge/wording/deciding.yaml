@@ -22,6 +22,7 @@ none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断
 unstated.controller-at-site: {en: "Does a domain controller run at {sites}?", ja: "{sites}のドメイン コントローラーの有無"}
 unstated.surviving-controller: {en: "Does a domain controller survive a disaster at {sites}?", ja: "{sites}の被災後に使用できるドメイン コントローラーの有無"}
 unstated.database: {en: "Is the database of {whom} protected as well?", ja: "{whom}が使用するデータベースの保護"}
+unstated.azure-controller: {en: "Can Azure reach a running domain controller after a disaster at {sites}?", ja: "{sites}の被災後も稼働し、Azure から接続できるドメイン コントローラーの有無"}
 unstated.dhcp: {en: "Do the remaining clients have DHCP after a failover of {sites} to Azure?", ja: "{sites}を Azure へ切り替えた後に残るクライアント用の DHCP の有無"}
 unstated.azure-line: {en: "Is there a WAN link between Azure and {sites}?", ja: "{sites}と Azure を結ぶ回線の有無"}
 unstated.servers: {en: "Are the existing servers at {sites} large enough?", ja: "{sites}の既設サーバーの仕様"}
@@ -35,6 +36,7 @@ database.advice: {en: "This design lists none, so its downtime and data loss are
 outside-data.advice: {en: "The order, the replication and the migration leave out {gb} GB of {machines}, perhaps on iSCSI or NFS. Say how it is attached, or add it to the disk size.", ja: "{machines}の {gb} GB は iSCSI や NFS の領域にある可能性があり、調達、複製、移行の対象に含めていない。接続方式を確認するか、ディスク容量に加える。"}
 replication.advice: {en: "The result assumes the following. {presumed}.", ja: "判定は次の設定を前提とする。{presumed}。"}
 settings.advice: {en: "The requirements need {settings}; today's setting is not known.", ja: "要件を満たすには{settings}が必要であるが、現在の設定は未確認である。"}
+azure-controller.advice: {en: "With several domain controllers, Microsoft requires one in Azure or at another site, besides the replica of Site Recovery.", ja: "ドメイン コントローラーが複数ある場合、Microsoft は Site Recovery のレプリカとは別に、Azure または別のサイトへの 1 台の設置を求めている。"}
 dhcp.advice: {en: "Azure assigns addresses only to its own VMs. Clients elsewhere need another DHCP server, such as their router.", ja: "Azure がアドレスを割り当てるのは Azure 上の仮想マシンだけである。それ以外のクライアントには、ルーターなど別の DHCP サーバーが必要になる。"}
 azure-line.advice: {en: "After a disaster, systems in Azure and systems there need each other, over a VPN or ExpressRoute.", ja: "被災後は、Azure 上のシステムと同サイトのシステムが、VPN または ExpressRoute で相互に通信する。"}
 servers.advice: {en: "None is ordered, and the result assumes at least the following. {presumed}.", ja: "調達品には含まず、判定は次の値以上であることを前提とする。{presumed}。"}

@@ -353,6 +353,7 @@ note.extended: {en: "This site keeps the extended replica of {names} (extended r
 note.extended-not-exempt: {en: "These hosts keep extended replicas. They are licensed in full; ask the reseller whether Software Assurance exempts them.", ja: "拡張レプリケーションの複製先であるため、ライセンスを通常どおり計上する。ソフトウェア アシュアランスで不要になるかは、販売店に確認する。"}
 note.reused: {en: "Reused vSphere hosts ({hosts}) are not ordered; check that they match the host size.", ja: "再利用する vSphere ホスト{hosts}台は調達しない。ホストの仕様を満たすことを確認する。"}
 note.typical: {en: "For {names}, the sizes equal the typical starting values. Confirm them before ordering.", ja: "{names}のサイズは、目安の初期値と同じである。発注前に確認すること。"}
+note.whole-vms: {en: "A VM cannot span standalone hosts, so each host needs {size} TB.", ja: "仮想マシンは複数のスタンドアロン ホストにまたがって配置できないため、各ホストに {size} TB が必要である。"}
 note.moves: {en: "Another {size} TB stay free, so that the other hosts can take the disks of a host in maintenance.", ja: "さらに、保守するホストの仮想ディスクをほかのホストで受け入れるため、{size} TB の空きを確保する。"}
 note.bulk: {en: "Most of the space holds files or other bulk data, so it is ordered as hard disks with a flash cache. Have the supplier confirm that the busy VMs get enough flash.", ja: "容量の大半はファイルなどの大容量データであるため、フラッシュ キャッシュ付きの HDD を調達する。負荷の高い仮想マシンに十分なフラッシュがあることは、販売元に確認する。"}
 note.bulk-apart: {en: "The space for files and other bulk data is ordered as hard disks with a flash cache. Put the databases and the other VMs on volumes of the remaining space, which is flash.", ja: "ファイルなどの大容量データの領域には、フラッシュ キャッシュ付きの HDD を調達する。データベースとその他の仮想マシンは、残りのフラッシュの領域に作成したボリュームに配置する。"}

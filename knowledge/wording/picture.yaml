@@ -255,6 +255,7 @@ note.condition.surviving-controller: {en: "Condition: a DC survives", ja: "条�
 note.condition.database: {en: "Condition: an unlisted database", ja: "条件: 対象外の DB の保護"}
 note.condition.outside-data: {en: "Condition: storage for outside data", ja: "条件: 仮想ディスク外のデータの格納先"}
 note.condition.settings: {en: "Condition: required settings", ja: "条件: 必要な設定の有効化"}
+note.condition.azure-controller: {en: "Condition: Azure reaches a DC", ja: "条件: Azure から使える DC"}
 note.condition.dhcp: {en: "Condition: DHCP outside Azure", ja: "条件: Azure 以外の DHCP"}
 note.condition.azure-line: {en: "Condition: a WAN link to Azure", ja: "条件: Azure への回線"}
 note.condition.servers: {en: "Condition: size of the servers", ja: "条件: 既設サーバーの仕様"}

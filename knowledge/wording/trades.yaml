@@ -157,6 +157,9 @@ unstated-surviving-controller.deny: {en: "None survives.", ja: "被災後は使�
 unstated-database: {en: A database outside this design, ja: 本設計の対象外のデータベース}
 unstated-database.fact: {en: "the database of {whom} meets the same recovery targets", ja: "{whom}のデータベースも同じ目標値を満たす"}
 unstated-database.deny: {en: "The database does not meet the recovery targets.", ja: "データベースは目標値を満たさない。"}
+unstated-azure-controller: {en: Domain controller for Azure, ja: Azure 用のドメイン コントローラー}
+unstated-azure-controller.fact: {en: a domain controller keeps running and Azure can reach it, ja: 被災後も稼働し、Azure から接続できる}
+unstated-azure-controller.deny: {en: "Azure can reach none.", ja: "Azure から接続できるものはない。"}
 unstated-dhcp: {en: "DHCP for surviving sites", ja: "残るサイトの DHCP"}
 unstated-dhcp.fact: {en: "clients outside Azure have another DHCP server", ja: "Azure 以外のクライアント用に別の DHCP サーバーがある"}
 unstated-dhcp.deny: {en: "They have no other DHCP server.", ja: "ほかに DHCP サーバーはない。"}

@@ -23,7 +23,6 @@ from knowledge.briefing.plan.planning import plan_of
 from knowledge.briefing.plan.result import recoveries_before_and_after
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.model import Event
 from knowledge.guidance import guidance
 from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.briefing.what_happens import (
@@ -184,12 +183,7 @@ def _required_value_cell(context: Context, row: Row) -> str:
     need = escape(capitalise_first_letter(required_value_text(row, context.language)))
     if row.measure is not Measure.DISK or not row.required:
         return need
-    space = context.assessment.capacities[row.cluster].space
-    most = (
-        space.bytes_needed_with_moves[1]
-        if row.event is Event.MAINTENANCE
-        else space.needed.maximum_bytes_needed
-    )
+    most = int(dict(row.values)["with_reserve"]) * GIB
     gb, tb = f"{ceil(most / GIB):,}", f"{most / TB:,.1f}"
     return context.text("effects.disk", need=need, gb=gb, tb=tb)
 

@@ -89,6 +89,7 @@ class Cause(StrEnum):
     CONDITION_DENIED = "condition-denied"
     HOST_WITNESS_IS_CUT_OFF = "host-witness-is-cut-off"
     GUEST_VOTES_ARE_CUT_OFF = "guest-votes-are-cut-off"
+    VENDOR_MAJORITY_LOST = "vendor-majority-lost"
     NO_ALTERNATE_WITNESS = "no-alternate-witness"
     THIRD_SITE_WITHOUT_CONTROLLER = "third-site-without-controller"
     RESTORE_NEEDS_PROVIDER = "restore-needs-provider"

@@ -102,6 +102,7 @@ def conditions_on_unstated_facts(
     """Return the conditions on what the design does not state. Each is about one site."""
     return (
         *_conditions_on_unlisted_controllers(blueprint),
+        *_conditions_on_partners_of_azure_controllers(blueprint),
         *_conditions_on_unlisted_databases(blueprint),
         *_conditions_on_unstated_azure_links(blueprint),
         *conditions_on_dhcp_outside_azure(blueprint),
@@ -188,6 +189,45 @@ def _conditions_on_controllers_at_sites(sites: Iterable[str], workload: str) -> 
             presumed=(Statement(AnswerKey("site", site, LOCAL_CONTROLLER), "outside"),),
             unlisted_product=CONTROLLER,
         )
+
+
+def _conditions_on_partners_of_azure_controllers(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each domain controller that would start in Azure without a partner.
+
+    With several controllers, Microsoft requires a running one besides the replica of Site Recovery.
+    """
+    in_azure = [
+        own for own in blueprint.workloads.values() if own.offsite and own.offsite.is_in_azure
+    ]
+    required = {
+        own.site
+        for own in in_azure
+        if _has_site_requirement_and_copy(own)
+        or (
+            must_survive_only_host(blueprint, own)
+            and not blueprint.sites[own.site].outside_controller
+        )
+    }
+    for own in sorted(in_azure, key=lambda own: own.name):
+        if own.product == CONTROLLER and own.site in required and _loses_partners(blueprint, own):
+            yield Condition(Proviso.AZURE_CONTROLLER, sites=(own.site,), workloads=(own.name,))
+
+
+def _loses_partners(blueprint: Blueprint, controller: Workload) -> bool:
+    """Return whether a controller has partners, but none at another site that Azure reaches."""
+    home = controller.site
+    sites = [
+        blueprint.clusters[vm.cluster].site for vm in blueprint.controllers_of_site_domain(home)
+    ]
+    sites += (
+        name
+        for name, site in blueprint.sites.items()
+        if site.outside_controller and controller.name in blueprint.directories[name]
+    )
+    linked = {place.site for place in blueprint.places_linked_to(AZURE)}
+    return (len(sites) > 1 or controller.outside_controller) and not any(
+        site != home and (site in linked or blueprint.sites[site].reaches_azure) for site in sites
+    )
 
 
 def _conditions_on_unlisted_databases(blueprint: Blueprint) -> Iterator[Condition]:

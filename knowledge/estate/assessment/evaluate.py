@@ -40,6 +40,7 @@ from knowledge.estate.assessment.checks.support import (
     support_fault_rows,
 )
 from knowledge.estate.assessment.checks.vendor_figures import mark_missing_vendor_figures
+from knowledge.estate.assessment.checks.vendor_quorum import vendor_quorum_rows
 from knowledge.estate.assessment.conditions import (
     Condition,
     one_condition_of_each_kind,
@@ -309,6 +310,7 @@ def evaluate(blueprint: Blueprint) -> Assessment:
         *guest_end_of_support_rows(blueprint),
         *unreachable_provider_rows(blueprint),
         *extended_replication_fault_rows(blueprint),
+        *vendor_quorum_rows(blueprint),
         *cluster_limit_rows(blueprint),
         *_refusal_and_bad_dependency_rows(blueprint),
         *inventory_problem_rows(blueprint),

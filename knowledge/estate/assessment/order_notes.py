@@ -210,6 +210,10 @@ def _disk_space_notes(assessment: Assessment, clusters: Sequence[Cluster]) -> It
             yield _order_note(
                 "moves", "moves-without-a-cluster-from-2012", size=_format_terabytes(for_moves)
             )
+        for cluster, space in zip(clusters, spaces, strict=True):
+            reserve = reserve_percent(blueprint, cluster, blueprint.machines_on(cluster.name))
+            if 0 < (size := space.for_whole_vms[1]) == space.bytes_to_provide(reserve):
+                yield _order_note("whole-vms", size=_format_terabytes(size // (cluster.hosts or 1)))
         # the reserve of drives shows in the table of the hosts
         by_need = (cluster for cluster in clusters if not cluster.storage.usable_bytes)
         reserves = [

@@ -35,6 +35,7 @@ class Proviso(StrEnum):
     OUTSIDE_DATA = "outside-data"
     SETTINGS = "settings"
     DHCP = "dhcp"
+    AZURE_CONTROLLER = "azure-controller"
 
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)

@@ -42,6 +42,10 @@ class Site:
     host_prefix: str = "HV"
     hosts_are_controllers: bool = False
     hosts_in_several_domains: bool = False
+    signed_local_tb: int = 0
+    """The capacity inside standalone hosts that the last signed order has."""
+    reaches_azure: bool = False
+    """Whether the site is specified to have a connection to Azure."""
 
     def host_name(self, number: int) -> str:
         """Return the name of one of the site's hosts in drawings and tables."""

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-from knowledge.estate.blueprint.model import GuestGroup, Location
+from knowledge.estate.blueprint.model import Event, GuestGroup, Location, Role, Workload
 from knowledge.estate.capacity.votes import FIXED, Loss, Votes
+from knowledge.guidance import figure
+from knowledge.tables.cluster_software import VENDOR
+
+VENDOR_MAJORITY = "vendor-cluster-keeps-a-majority"
 
 
 def most_machines_per_host_or_location(parts: int, machines: int) -> int:
@@ -37,3 +41,24 @@ def worst_votes_after_host_or_location_loss(
         # the witness machine runs where the fewest members do
         cases.append(votes_after_member_loss(group, group.members // parts, witness=True))
     return min(cases, key=lambda votes: votes.fewest)
+
+
+def voters_of_vendor_cluster(workload: Workload) -> int:
+    """Return the members of another vendor's cluster that are taken to vote; 0 for a pair."""
+    # The standbys of Oracle Data Guard do not vote.
+    if workload.deployment != VENDOR or workload.product == "oracle-database":
+        return 0
+    members = len(workload.machines_in_roles(Role.MEMBER))
+    return members if members >= figure(VENDOR_MAJORITY, "members") else 0
+
+
+def hosts_needed_for_vendor_majority(workload: Workload) -> int:
+    """Return the fewest hosts on which a host failure leaves more than half of those voters.
+
+    One is enough if there are none, or if the workload need not survive that failure.
+    """
+    voters = voters_of_vendor_cluster(workload)
+    if not (voters and any(need.event is Event.HOST for need in workload.requirements)):
+        return 1
+    dispensable = (voters - 1) // 2
+    return -(-voters // dispensable)

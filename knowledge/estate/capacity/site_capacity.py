@@ -31,13 +31,14 @@ from knowledge.estate.capacity.product_ratios import ProductRatio, strictest_vcp
 from knowledge.estate.capacity.volume_space import (
     FREE_SPACE,
     LOGS,
+    bytes_needed_for_whole_vms,
     free_bytes_needed_to_empty_host,
     vms_moved_with_disks_for_maintenance,
 )
 from knowledge.estate.capacity.volume_space import volume_space_needed as volume_space_needed
 from knowledge.guidance import figure
 from knowledge.lazy_fields import lazy_value
-from knowledge.tables.storage_space import VolumeSpace
+from knowledge.tables.storage_space import TB, VolumeSpace
 
 NOT_STATED = "not-stated"
 _ONE_HOST = "restart-needs-room-on-one-host"
@@ -118,12 +119,18 @@ class Space:
 
     ``left_out`` names workloads whose disks nobody has stated. ``for_moves`` is what standalone
     hosts also keep free, at least and at most, to receive the disks of a host in maintenance.
+    ``for_whole_vms`` is what they need in all so that each VM fits one of them.
     """
 
     needed: VolumeSpace
     offered: int | None
     left_out: tuple[str, ...] = ()
     for_moves: Interval = (0, 0)
+    for_whole_vms: Interval = (0, 0)
+
+    def bytes_to_provide(self, reserve: int = 0) -> int:
+        """Return the size that passes every check and leaves ``reserve`` percent of it free."""
+        return max(self.bytes_needed_with_moves[1] * 100 // (100 - reserve), self.for_whole_vms[1])
 
     @property
     def bytes_needed_with_moves(self) -> Interval:
@@ -135,6 +142,14 @@ class Space:
     @property
     def sufficiency(self) -> str:
         """Whether the volumes suffice: yes, no, unknown (only in the best case) or not-stated."""
+        return self._sufficiency_for_range(
+            max(self.needed.minimum_bytes_needed, self.for_whole_vms[0]),
+            max(self.needed.maximum_bytes_needed, self.for_whole_vms[1]),
+        )
+
+    @property
+    def sufficiency_of_total(self) -> str:
+        """Whether the volumes would suffice if all hosts shared them; as ``sufficiency``."""
         return self._sufficiency_for_range(
             self.needed.minimum_bytes_needed, self.needed.maximum_bytes_needed
         )
@@ -223,12 +238,20 @@ def cluster_capacity(blueprint: Blueprint, cluster: Cluster) -> SiteCapacity:
 def cluster_volume_space(blueprint: Blueprint, cluster: Cluster) -> Space:
     """Return the space that the volumes of a cluster need and offer."""
     stored = blueprint.machines_on(cluster.name)
-    return Space(
+    by_sum = Space(
         volume_space_needed(blueprint, cluster, stored),
         cluster.storage.bytes_for_machines,
         tuple(sorted({vm.workload for vm in stored if vm.size.disk is None})),
         free_bytes_needed_to_empty_host(blueprint, cluster),
     )
+    space = replace(by_sum, for_whole_vms=bytes_needed_for_whole_vms(blueprint, cluster))
+    signed = blueprint.sites[cluster.site].signed_local_tb * TB
+    if space.offered is None and 0 < signed < space.for_whole_vms[1]:
+        # Up to release 1.8 the sum was ordered. What was signed so is judged, and not enlarged.
+        ordered = by_sum.bytes_to_provide(reserve_percent(blueprint, cluster, stored))
+        if signed - TB < ordered <= signed:
+            return replace(space, offered=signed)
+    return space
 
 
 def arriving_replicas_by_lost_site(

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from itertools import groupby
+from heapq import heapreplace
+from itertools import accumulate, groupby
 from operator import attrgetter
 
 from facts.kinds.copy_kinds import CopyTrait
@@ -98,3 +99,31 @@ def free_bytes_needed_to_empty_host(blueprint: Blueprint, cluster: Cluster) -> I
     return space.minimum_bytes_needed // others, (
         space.maximum_bytes_needed + wasted * (takers + 1)
     ) // takers
+
+
+def bytes_needed_for_whole_vms(blueprint: Blueprint, cluster: Cluster) -> Interval:
+    """Return the bytes that equal standalone hosts need in all, since no VM spans two of them.
+
+    Less than the first figure cannot hold the disks. The second does, with reserves.
+    """
+    hosts, machines = cluster.hosts or 1, blueprint.machines_on(cluster.name)
+    if cluster.clustered or cluster.storage.attached or hosts == 1 or not machines:
+        return 0, 0
+    growth = grown_size_percent_by_workload(blueprint, cluster, machines)
+
+    def disk_bytes(vm: Machine) -> int:
+        return round(vm.size.gb_on_host_volumes * GIB) * growth[vm.workload] // PERCENT
+
+    ordered = sorted(machines, key=lambda vm: (disk_bytes(vm), vm.size.memory or 0), reverse=True)
+    sizes = [*map(disk_bytes, ordered)]
+    sums = [0, *accumulate(sizes)]
+    # Of the n * hosts + 1 largest VMs, some host holds n + 1: at best the smallest of them.
+    start, end = max(
+        ((last - last // hosts, last + 1) for last in range(0, len(sizes), hosts)),
+        key=lambda span: sums[span[1]] - sums[span[0]],
+    )
+    fullest = volume_space_needed(blueprint, cluster, ordered[start:end])
+    loads = [0] * hosts
+    for size in sizes:  # an actual distribution proves that the second figure is enough
+        heapreplace(loads, loads[0] + size)
+    return hosts * fullest.minimum_bytes_needed, hosts * max(fullest.maximum_bytes_needed, *loads)

@@ -14,7 +14,11 @@ from facts.dependencies import resolve_dependencies
 from facts.hosts.memory import with_derived_memory_for_vms
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
-from facts.versions.earlier_defaults import quantity_in_earlier_order, switch_ports_in_earlier_order
+from facts.versions.earlier_defaults import (
+    quantity_in_earlier_order,
+    signed_local_terabytes,
+    switch_ports_in_earlier_order,
+)
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.decisions import MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, built_choice_for_decision
@@ -44,6 +48,7 @@ from knowledge.estate.planning.dependencies import (
 from knowledge.estate.planning.division import with_planned_clusters
 from knowledge.estate.planning.extended_copies import with_third_copy_if_requested
 from knowledge.estate.planning.guest_groups import ISCSI_RESERVATIONS, SITE_QUESTIONS
+from knowledge.estate.planning.needed_lines import states_link_to_azure
 from knowledge.estate.planning.offsite import OFFSITE_FIGURES
 from knowledge.estate.planning.other_makers.backup_copy import with_offsite_backups
 from knowledge.estate.planning.other_makers.backup_proposal import (
@@ -280,6 +285,8 @@ def _build_site(advice: Advice, name: str, role: str, host_prefix: str) -> Site:
             for kind, group in shared_ports_by_network_kind(advice, name).items()
         ),
         outside_controller=answers[LOCAL_CONTROLLER].value in BESIDE_HOSTS,
+        signed_local_tb=signed_local_terabytes(advice.design, name),
+        reaches_azure=states_link_to_azure(advice.design, name),
         hosts_are_controllers=answers["host_roles"].value == "domain-controller",
         hosts_in_several_domains=answers["host_trust"].value in ("trusted", "untrusted"),
         workgroup_hosts=answers["host_trust"].value == "workgroup",

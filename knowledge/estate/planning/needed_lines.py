@@ -78,6 +78,11 @@ def _is_azure_link_ruled_out(design: Design, here: Place, there: Place, purpose:
     return "no" in stated and stated.isdisjoint(_CONNECTED)
 
 
+def states_link_to_azure(design: Design, site: str) -> bool:
+    """Return whether a site says that it is connected to Azure."""
+    return not _azure_connection_answers(design, site, "directory").isdisjoint(_CONNECTED)
+
+
 def _azure_connection_answers(design: Design, site: str, purpose: str) -> set[Value | None]:
     """Return a site's answers on whether it can reach Azure.
 

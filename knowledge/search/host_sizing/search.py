@@ -23,7 +23,10 @@ from knowledge.estate.capacity.configurations import (
     Drives,
     matching_or_custom_host_configurations,
 )
-from knowledge.estate.capacity.guest_votes import worst_votes_after_host_or_location_loss
+from knowledge.estate.capacity.guest_votes import (
+    hosts_needed_for_vendor_majority,
+    worst_votes_after_host_or_location_loss,
+)
 from knowledge.estate.capacity.votes import YES
 from knowledge.guidance import figure
 from knowledge.search.host_sizing.demand import MB, Demand, Load, Terms, load_of_batch
@@ -197,6 +200,8 @@ class GroupSearch:
         hosts = 1
         for batch in self.batches:
             workload = self.terms.blueprint.workloads[batch.workload]
+            if workload.site == self.terms.cluster.site:
+                hosts = max(hosts, hosts_needed_for_vendor_majority(workload))
             if (
                 (group := workload.group)
                 and group.votes

@@ -25,3 +25,19 @@
     en: Microsoft refers to the vendor of the cluster software for SQL Server. We expect the same for file, web and DHCP servers.
     ja: Microsoft は SQL Server について、クラスター ソフトウェアのベンダーを窓口としている。ファイル、Web、DHCP の各サーバーにも、同じことが当てはまる。
   checked: 2026-12-28
+
+- id: vendor-cluster-keeps-a-majority
+  en: >-
+    Another vendor's cluster of three or more members is taken to need a majority. More than half of its members
+    should survive the loss of any host.
+  ja: メンバーが 3 台以上の他社製クラスターは、稼働に過半数が必要であるとみなす。どのホストが停止しても、メンバーの過半数が残るように配置する。
+  sources:
+    - {id: sql-cluster-support-policy, section: Cluster solutions other than Windows Failover Clustering}
+  applies: {deployment: [vendor]}
+  values: {members: 3}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: Microsoft leaves such clusters to their vendors. Most of them decide by majority, while a pair has other means.
+    ja: Microsoft は、他社製クラスターの仕様をそのベンダーに委ねている。2 台構成を除けば、多くの製品は多数決で稼働を判断する。
+  checked: 2027-01-02

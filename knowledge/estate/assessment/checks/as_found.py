@@ -8,7 +8,10 @@ from facts.sections.machines import FIGURES
 from knowledge.estate.assessment.causes import DOUBTS, Cause
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event, Machine, Workload
-from knowledge.estate.capacity.guest_votes import most_machines_per_host_or_location
+from knowledge.estate.capacity.guest_votes import (
+    most_machines_per_host_or_location,
+    voters_of_vendor_cluster,
+)
 
 _CONTROLLERS, _NODES = "dc-several-controllers", "guest-nodes-on-different-hosts"
 _PAIRS = "pairs-run-on-different-hosts"
@@ -64,6 +67,7 @@ def _rows_for_partners_on_one_host(
     """
     together = largest_group_on_one_host(partners)
     voting = workload.group is not None and workload.group.votes > 0
+    voting |= 0 < voters_of_vendor_cluster(workload) <= 2 * len(together)
     if len(together) > most_machines_per_host_or_location(hosts, len(partners)) and (
         voting or together == partners
     ):

@@ -63,7 +63,7 @@ def cluster_load_rows(
     rows: dict[Measure, list[Row]] = {
         Measure.MEMORY: [],
         Measure.PROCESSORS: [],
-        Measure.DISK: [_disk_space_row(cluster, capacity)],
+        Measure.DISK: [_disk_space_row_for_whole_vms(cluster, capacity)],
     }
     if capacity.space.for_moves[0]:
         rows[Measure.DISK].append(_disk_space_row_for_maintenance(cluster, capacity))
@@ -297,6 +297,21 @@ def _disk_space_row(cluster: Cluster, capacity: SiteCapacity) -> Row:
         values=(("with_reserve", ceil(space.needed.maximum_bytes_needed / GIB)),),
         records=("csv-capacity-sum",),
     )
+
+
+def _disk_space_row_for_whole_vms(cluster: Cluster, capacity: SiteCapacity) -> Row:
+    """Return the row on disk space; it is about one host's share if that is the worse fault."""
+    space, row = capacity.space, _disk_space_row(cluster, capacity)
+    if space.sufficiency == space.sufficiency_of_total:
+        return row
+    (least, most), hosts = space.for_whole_vms, cluster.hosts or 1
+    values = {
+        "with_reserve": ceil(max(most, space.needed.maximum_bytes_needed) / GIB),
+        "per_host": ceil(most / hosts / GIB),
+        "share": (space.offered or 0) // hosts // GIB,
+    }
+    required = max(ceil(least / GIB), row.required or 0)
+    return replace(row, reason="disk-in-pieces", required=required, values=tuple(values.items()))
 
 
 def _disk_space_row_for_maintenance(cluster: Cluster, capacity: SiteCapacity) -> Row:

@@ -206,9 +206,7 @@ def usable_space_to_order(
         return UsableSpace(space.offered, at_least=False)
     reserve = reserve_percent(blueprint, cluster, blueprint.machines_on(cluster.name))
     incomplete = bool(space.left_out) or not space.needed.disks
-    return UsableSpace(
-        space.bytes_needed_with_moves[1] * 100 // (100 - reserve), at_least=incomplete
-    )
+    return UsableSpace(space.bytes_to_provide(reserve), at_least=incomplete)
 
 
 def _ethernet_switch_items(

@@ -32,6 +32,11 @@ def outside_device_parts(
         state = _STATES.get(answers[OWN_DEVICE].value)
         if not state and _is_stated_place(answers[SHARE], place, stretched=cluster.stretched):
             state = None if cluster.existing else Ownership.OWNED
+        if has_dag and _dag_finds_only_nas(blueprint, advice, site, place, state):
+            others = (own for own in new_witness_shares(site, parts) if own.place == place)
+            if state and _takes_nas(advice, site) and any(own.clusters for own in others):
+                yield Part(kind=PartKind.WITNESS_NAS, site=site, place=place, state=state)
+            state = Ownership.NEW
         on_nas = _takes_nas(advice, site) and not has_dag
         may_share = not on_nas and state in (None, server)
         if may_share and controller_can_hold_shares(controller, place, has_dag=has_dag):
@@ -50,6 +55,24 @@ def outside_device_parts(
             state=server,
             of=duty,
         )
+
+
+def _dag_finds_only_nas(
+    blueprint: Blueprint, advice: Advice, site: str, place: Place, state: Ownership | None
+) -> bool:
+    """Return whether the device at hand is a NAS, while a new DAG needs a Windows server."""
+    entity = advice.design.site(site)
+    is_at_hand = state is Ownership.OWNED or (state is None and place.area is Area.SITE)
+    if not is_at_hand or ON_NAS not in (entity.answers.get(SHARE), entity.today.get(SHARE)):
+        return False
+    # A DAG that runs as it is has its witness server already.
+    return SHARE in entity.today or any(
+        vm.is_added_by_design
+        or not blueprint.clusters[vm.cluster].existing
+        or "guest_witness" in advice.design.workload(vm.workload).today
+        for vm in blueprint.machines_at(site)
+        if blueprint.workloads[vm.workload].deployment == "dag"
+    )
 
 
 def _takes_nas(advice: Advice, site: str) -> bool:
