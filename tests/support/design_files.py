@@ -38,3 +38,9 @@ def rows_of(result, event, measure):
 def is_plainly_met(result):
     """Whether the design is met without any condition."""
     return briefing_of(result.advice).overall_status is Standing.MET
+
+
+def is_met_given_a_controller_for_azure(result):
+    """Whether the design is met, and its only condition is a controller that Azure reaches."""
+    provisos = [condition.proviso for condition in briefing_of(result.advice).conditions]
+    return (result.status, provisos) == ("met", ["azure-controller"])

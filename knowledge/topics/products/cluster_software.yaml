@@ -28,7 +28,7 @@
 
 - id: vendor-cluster-keeps-a-majority
   en: >-
-    Another vendor's cluster of three or more members is taken to need a majority. More than half of its members
+    Another vendor's cluster of 3 or more members is taken to need a majority. More than half of its members
     should survive the loss of any host.
   ja: メンバーが 3 台以上の他社製クラスターは、稼働に過半数が必要であるとみなす。どのホストが停止しても、メンバーの過半数が残るように配置する。
   sources:

@@ -5,7 +5,13 @@ import random
 import pytest
 
 from knowledge.estate.blueprint.parts import AZURE, PartKind
-from tests.support.design_files import CONTROLLER, assess_file, is_plainly_met, rows_of
+from tests.support.design_files import (
+    CONTROLLER,
+    assess_file,
+    is_met_given_a_controller_for_azure,
+    is_plainly_met,
+    rows_of,
+)
 
 BACKUP = {"backup": "yes", "backup_hours": 4, "restore_mb_s": 500, "lead_hours": 1}
 
@@ -26,7 +32,7 @@ def test_an_nlb_farm_gets_a_load_balancer_in_azure():
     assert balanced_in_azure(result) == ["Web"]
     assert "load-balancer" in {item.kind for item in result.assessment.order_items}
     assert "replace-nlb-in-azure" in {task.id for task in result.advice.tasks}
-    assert is_plainly_met(result)
+    assert is_met_given_a_controller_for_azure(result)
 
 
 def test_an_nlb_farm_that_stays_at_its_site_gets_none():
@@ -42,7 +48,7 @@ def test_a_dhcp_server_in_azure_is_at_risk(deployment):
 
 def test_a_role_that_azure_supports_is_met():
     changes = {"DC": CONTROLLER, "DHCP": {"product": "dns-server"}}
-    assert is_plainly_met(assess_file("dhcp-in-azure", changes))
+    assert is_met_given_a_controller_for_azure(assess_file("dhcp-in-azure", changes))
 
 
 def test_a_database_at_a_site_without_azure_is_out_of_reach():

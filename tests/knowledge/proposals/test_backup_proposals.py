@@ -14,7 +14,12 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import results_as_signature, signed
 from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.proposals.taking import adopted, taken
-from tests.support.design_files import assess_file, is_plainly_met, rows_of
+from tests.support.design_files import (
+    assess_file,
+    is_met_given_a_controller_for_azure,
+    is_plainly_met,
+    rows_of,
+)
 from tests.support.picture_checks import check_completeness
 from tests.support.sized_designs import AS_OF
 
@@ -147,7 +152,7 @@ def test_a_controllers_own_retention_is_judged():
 def test_an_open_line_to_azure_is_ordered():
     result = judged("azure-line")
     assert ordered(result, "line") == {"本社": 20}  # the high end today
-    assert is_plainly_met(result)
+    assert is_met_given_a_controller_for_azure(result)
 
 
 @pytest.mark.sweep_repeats

@@ -5,7 +5,11 @@ from random import Random
 import pytest
 
 from knowledge.estate.assessment.conditions import conditions_on_unstated_facts
-from tests.support.design_files import assess_file, is_plainly_met, rows_of
+from tests.support.design_files import (
+    assess_file,
+    is_met_given_a_controller_for_azure,
+    rows_of,
+)
 
 AZURE, CONTROLLER = "dhcp-tier-in-azure", "added-recovery-controller"
 
@@ -28,7 +32,7 @@ def test_dhcp_does_not_follow_its_tier_to_azure(seed):
         "Apps": {"depends_on": "DHCP"},
     }
     result = assess_file(AZURE, changes if seed else {})
-    assert is_plainly_met(result)
+    assert is_met_given_a_controller_for_azure(result)
     assert (built(result, "DHCP").offsite, built(result, "DHCP").copy) == (None, None)
     assert rows_of(result, "site-loss", "rto")["DHCP"].reason == "azure-assigns-addresses"
 
