@@ -83,7 +83,7 @@ def test_a_new_name_after_signing_is_not_told_as_a_changed_answer():
 def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeypatch):
     design = taken(parse(TWO_SITES).design, HOSTS, "one-host")
     with monkeypatch.context() as patched:
-        patched.delattr("knowledge.briefing.decisions.listed_refusals_and_misses")
+        patched.delattr("knowledge.briefing.decisions.plan_with_accepted_misses")
         renamed = renamed_on_page(design, "locations", "York", "Hull")
     assert about(renamed, HOSTS).is_made
 
@@ -176,12 +176,11 @@ def test_a_refused_site_and_a_refused_workload_of_one_name_keep_their_decisions(
     ).design
     renamed = with_site_or_workload_renamed(design, Place("workload", ("DB",)), "Main")
     found = (one.decision for one in numbered_decisions(fresh_advice(renamed)))
-    # The way out for the workload upgrades the hosts, which also settles the site's refusal.
-    (first,) = (one for one in found if one.topic == "refused")
-    refused = [
-        (one.sites, one.workloads) for one in (first, *first.settles) if one.topic == "refused"
-    ]
-    assert refused == [((), ("Main",)), (("Main",), ())]
+    faults = (
+        own for one in found if one.topic in ("refused", "missed") for own in (one, *one.settles)
+    )
+    refused = [(one.sites, one.workloads) for one in faults if one.topic == "refused"]
+    assert refused == [(("Main",), ()), ((), ("Main",))]
 
 
 def test_a_vm_that_is_left_out_belongs_to_its_renamed_workload(imported):

@@ -291,6 +291,8 @@ def _changes_for_option(
         can_be_asked = (
             refused.chosen != obstacle.option and refused.chosen in wish.question_definition.words
         )
+        # As a preference, the product's own copy would become a reason to keep its deployment.
+        can_be_asked &= (refused.topic, refused.chosen) != ("second_copy", "application")
         instead = ((wish, refused.chosen if can_be_asked else "none"),)
     sought, found = search_way_out(advice, refused, obstacle.option)
     lifts = (with_achievable_limit(advice, lift).changes for lift in found.lifts)

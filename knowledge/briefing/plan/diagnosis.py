@@ -89,7 +89,7 @@ def time_beyond_target(row: Row) -> float:
     return worst if row.required is not None and row.required < worst < inf else 0
 
 
-def grounds_of(advice: Advice, refusal: Refused) -> dict[Ground, list[str]]:
+def grounds_of(advice: Advice, refusal: Refused) -> list[tuple[Ground, list[str]]]:
     """Return the subjects of a refusal by their first cause, and by each critical finding."""
     kind = "site" if refusal.sites else "workload"
     grounds = {
@@ -103,7 +103,12 @@ def grounds_of(advice: Advice, refusal: Refused) -> dict[Ground, list[str]]:
         own for own in obstacles_to_design(state) if refusal.is_about(own) and not own.decision
     )
     pairs += ((first_cause_of_obstacle(state, own), own.name) for own in findings)
-    return group_by_key(dict.fromkeys(pairs))
+    # One rule refuses a method to many products, each for the reason in its own record.
+    alike = group_by_key(
+        ((ground, ground.reason and ground.reason.guidance), name)
+        for ground, name in dict.fromkeys(pairs)
+    )
+    return [(ground, names) for (ground, _), names in alike.items()]
 
 
 def shortages_settled_by(advice: Advice, fault: Refused | Missed) -> Iterator[Evidence]:

@@ -122,6 +122,7 @@ class NetFix:
                 is_implied = event is Event.HOST and (
                     now.site in rebuilt
                     if method == HOST_CLUSTER
+                    or (method, now.guest_layer) == ("application", "nothing")
                     else not is_guest_level_method(method)
                     and method == chosen_method(now, Event.SITE)
                 )

@@ -33,7 +33,7 @@ class OpenFaults:
             if (rows := self._take_rows(remedy.rows, or_as_raised=not remedy.cured_along))
         ]
         if isinstance(cause, Refused):
-            self._refusals = [own for own in self._refusals if own.names != cause.names]
+            self._take_refusal(cause)
         settles: list[Refused | Missed] = []
         if cause.has_recommended_fix:
             left = problems_of(cause.best_fix.trial.after)
@@ -52,7 +52,11 @@ class OpenFaults:
         for own in (decision, *decision.settles):
             self._take_rows(own.rows)
             if isinstance(own, Refused):
-                self._refusals = [other for other in self._refusals if other.names != own.names]
+                self._take_refusal(own)
+
+    def _take_refusal(self, refusal: Refused) -> None:
+        subjects = refusal.sites, refusal.workloads
+        self._refusals = [own for own in self._refusals if (own.sites, own.workloads) != subjects]
 
     def _take_rows(self, rows: Iterable[Row], *, or_as_raised: bool = False) -> tuple[Row, ...]:
         taken = []

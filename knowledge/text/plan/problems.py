@@ -93,7 +93,7 @@ def problem_sentences(
 
 def _refusal_sentences(advice: Advice, refusal: Refused, language: str) -> Iterator[SourcedText]:
     kind = "site" if refusal.sites else "workload"
-    for ground, names in grounds_of(advice, refusal).items():
+    for ground, names in grounds_of(advice, refusal):
         start = bool(ground.option and not ground.finding)
         whom = display_name_for_subjects(blueprint_of(advice), names, language, kind, start=start)
         yield SourcedText(refusal_sentence(ground, whom, language))
