@@ -36,6 +36,7 @@ from facts.tiers import COPY_INTERVAL, is_inherited
 from facts.value_class import value_class
 
 GIVEN, ASSUMED, NOT_ASKED = "given", "assumed", "not asked"
+_NO_BACKUP = ("none", "checkpoints")
 BLANKS = (PROPOSE, NO_LIMIT, NOT_STATED)
 """Values that count as no answer, and so leave room for a proposal."""
 
@@ -253,6 +254,12 @@ def site_answers(site: Entity) -> dict[str, Value]:
 def implied_by_site(site: Entity) -> dict[str, Implied]:
     """Return the answers that follow from a site's stated answers and from its planned ones."""
     implied = implied_site_answers(site.answers)
+    is_first_backup = (
+        site.today.get("machine_backup") in _NO_BACKUP
+        and site.answers.get("machine_backup") not in _NO_BACKUP
+    )
+    if is_first_backup and site.answers.get("existing.backup", NOT_STATED) == NOT_STATED:
+        implied["existing.backup"] = Implied("no", ("machine_backup",))
     if memory := memory_for_vms_after_plan(site):
         implied[FOR_MACHINES] = Implied(memory, (INSTALLED,))
     return implied

@@ -19,6 +19,7 @@ from facts.design import Design
 from facts.question_bank import Value
 from facts.sections.overrides import Override
 from facts.value_class import value_class
+from facts.versions.recorded_choices import answers_taken_from_advisor
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.lazy_fields import lazy_fields
 from knowledge.terms import ReasonStatus, Severity, Verdict
@@ -303,6 +304,16 @@ class Advice:
         # the hosts of proposed clusters add up to the count of the site
         divided = question == "host_count" and any(key.startswith("clusters") for key in proposed)
         return divided or question in proposed
+
+    def is_ours(self, entity: str, name: str, question: str) -> bool:
+        """Return whether an answer is our proposal, or our recommendation that the user took."""
+        is_taken = (entity, (name,), question) in self._taken_answers
+        return is_taken or self.is_proposed(entity, name, question)
+
+    @cached_property
+    def _taken_answers(self) -> frozenset[tuple[str, tuple[str, ...], str]]:
+        taken = answers_taken_from_advisor(self.design)
+        return frozenset((own.entity, own.names, own.question) for own in taken)
 
     def of_cluster(self, name: str) -> Advice:
         """Return the advice whose site decisions are made for the named cluster.

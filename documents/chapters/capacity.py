@@ -19,6 +19,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import (
     is_fullest_nearly_but_not_over_full,
+    lacks_spare_host_after_failover,
     sites_with_link_enough_only_today,
     source_sites_by_link_load,
     tightest_case_where_memory_may_not_fit,
@@ -37,6 +38,7 @@ from knowledge.estate.assessment.utilisation import (
     utilisation_by_cluster,
 )
 from knowledge.estate.blueprint.model import Cluster, Event
+from knowledge.estate.blueprint.parts import BLOCK_STORAGE
 from knowledge.estate.capacity.measured_use import format_ratio
 from knowledge.estate.capacity.packing import PACKED
 from knowledge.estate.capacity.site_capacity import planned_vcpus_per_core
@@ -279,7 +281,8 @@ def _ordered_storage_capacity_text(context: Context, cluster: Cluster) -> str:
     This is for storage whose size the design does not state.
     """
     blueprint, array = context.blueprint, cluster.storage.array_kind
-    kind = (Kind.ARRAY_CAPACITY, array) if array else (Kind.HOST_CAPACITY, cluster.storage.kind)
+    sold_as = BLOCK_STORAGE if cluster.storage.has_file_server_nodes else array
+    kind = (Kind.ARRAY_CAPACITY, sold_as) if array else (Kind.HOST_CAPACITY, cluster.storage.kind)
     items = (item for item in context.assessment.order_items if item.site == cluster.site)
     capacity_items = [
         item
@@ -382,6 +385,8 @@ def _capacity_notes_on_cluster(
     ):
         key = "load.hosts" if cluster.hosts != 1 else "load.hosts.one"
         yield context.text(key, count=cluster.hosts, size=escape(size))
+    if lacks_spare_host_after_failover(briefing_of(context.advice), cluster):
+        yield context.text("load.no-spare")
     if use.is_limited_by_vm_placement:
         yield context.text("load.packing")
     if case := tightest_case_where_memory_may_not_fit(briefing_of(context.advice), cluster):

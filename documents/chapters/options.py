@@ -144,7 +144,7 @@ def open_or_no_acceptable_option_text(context: Context, decision: DecisionTaken)
 def option_requested_by_user(context: Context, decision: DecisionTaken) -> Option | None:
     """Return the option that the user asked for, or None. The advisor's proposals do not count."""
     question = DECISIONS[decision.topic].wish
-    if context.advice.is_proposed(decision.subject, decision.name, question):
+    if context.advice.is_ours(decision.subject, decision.name, question):
         return None
     return next((option for option in decision.options if option.wished), None)
 
@@ -351,7 +351,7 @@ def why_option_was_not_chosen(context: Context, decision: DecisionTaken, option:
     winner = context.option_name(decision.topic, defeat.to)
     if defeat.criterion == "overridden":
         return context.text("report.reason.other-overridden", chosen=winner)
-    if defeat.criterion == "wished" and context.advice.is_proposed(
+    if defeat.criterion == "wished" and context.advice.is_ours(
         decision.subject, decision.name, DECISIONS[decision.topic].wish
     ):
         return context.text("report.reason.proposed", chosen=winner)
@@ -467,7 +467,7 @@ def _option_label_marked_if_requested(
     context: Context, decision: DecisionTaken, option: Option
 ) -> str:
     label = context.option_name_in_design(decision, option.id)
-    if not option.wished:
+    if not (option.wished and option_requested_by_user(context, decision)):
         return label
     return context.text(
         "report.planned" if DECISIONS[decision.topic].is_wish_a_network_plan else "report.wished",

@@ -12,6 +12,7 @@ from documents.writing.markdown import escape
 from facts.files.disk_space import terabytes_if_round_figure
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, unit_price_for_code
+from knowledge.briefing.lifecycles import sites_by_upgrade_without_licences
 from knowledge.briefing.subjects.premises import sql_cores_to_order_with_assurance
 from knowledge.briefing.subjects.unordered_backup import unordered_backup_parts
 from knowledge.estate.assessment.backup_notes import backup_notes
@@ -47,9 +48,10 @@ from knowledge.text.estate.order_lines import (
     main_purchases_text,
     worded_order_items,
 )
+from knowledge.text.releases import windows_release_name
 from knowledge.text.sentences import capitalise_first_letter
 
-_ELSEWHERE = ("space", "pool", "switches", "reserve", "typical", "balancer")
+_ELSEWHERE = ("space", "pool", "switches", "reserve", "typical", "line-short")
 """Keys of the notes on the order list that other sections or the appendices show."""
 _BACKUP_ARITHMETIC = (
     "backup.size",
@@ -80,6 +82,7 @@ def purchase_summary_paragraph(context: Context) -> str:
     if len(context.sites) <= 1:
         notes = hardware_notes(context.assessment, context.sites[0])
         texts += (order_note_as_markdown(context, note) for note in notes if note.key == "owned")
+    texts.append(upgrade_licence_sentences(context))
     is_unsized = not any(vm.size.memory for own in context.workloads for vm in own.machines)
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
@@ -112,6 +115,18 @@ def unordered_backup_sentence(context: Context) -> str:
     if not parts:
         return ""
     return context.text("front_page.buy.without", what=join_names_with_and(parts, context.language))
+
+
+def upgrade_licence_sentences(context: Context) -> str:
+    """Return that the order list lacks the licences for a later upgrade; empty without one."""
+    return context.join_sentences(
+        context.text(
+            "front_page.buy.upgrade",
+            sites=context.display_names(sites, "site"),
+            release=windows_release_name(release, context.language),
+        )
+        for release, sites in sites_by_upgrade_without_licences(context.advice).items()
+    )
 
 
 def _saving_by_assurance_sentence(context: Context) -> str:
@@ -165,6 +180,7 @@ def _gb_to_tb_conversion_note(context: Context) -> str:
         (context.given("site", site).get("volume_gb"), site)
         for site in context.sites
         if AnswerKey("site", site, "volume_gb") not in context.blueprint.planned
+        if not context.advice.is_ours("site", site, "volume_gb")
     )
     sizes = ((size, site) for size, site in stated if isinstance(size, int) and size != NO_LIMIT)
     in_gb = ((size, site) for size, site in sizes if terabytes_if_round_figure(size) is None)

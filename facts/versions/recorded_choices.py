@@ -10,8 +10,8 @@ from facts.design import Design, Entity, Link
 from facts.planned.values import planned_values_by_question
 from facts.question_bank import Value, by_id
 from facts.scalars import ScalarProblem
-from facts.sections.chosen_answers import ADOPTED, PLANNED, POSITION, PRESET, ChosenAnswer
-from facts.sections.own_words import Reply
+from facts.sections.chosen_answers import ADOPTED, PLANNED, POSITION, PRESET, PROPOSED, ChosenAnswer
+from facts.sections.own_words import ACCEPTED, Reply
 
 Owner = tuple[str, tuple[str, ...]]
 """Kind and names of what has answers: the design (no name), a site or workload, a link (two)."""
@@ -35,6 +35,20 @@ def values_still_set(design: Design, reply: Reply) -> dict[ChosenAnswer, Value]:
         ):
             values[chosen] = value
     return values
+
+
+def answers_taken_from_advisor(design: Design) -> Iterator[ChosenAnswer]:
+    """Yield the answers that a recommended choice has set, and proposals that any choice fixed."""
+    for reply in design.own_words.replies.values():
+        proposals = {
+            (own.entity, own.names, own.question, own.replaced)
+            for own in reply.side_changes
+            if own.kind in (PROPOSED, ADOPTED)
+        }
+        for own in values_still_set(design, reply):
+            was_proposed = (own.entity, own.names, own.question, own.value) in proposals
+            if was_proposed or (reply.answer == ACCEPTED and own.value != own.replaced):
+                yield own
 
 
 def recorded_text(entity: str, question: str, value: Value | None) -> str:

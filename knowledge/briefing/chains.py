@@ -238,6 +238,6 @@ def origin_of_fact(fact: Fact, chain: Chain, advice: Advice) -> str:
     )
     if before != after:
         return "tried"
-    if advice.is_proposed(kind, name, fact.question) or fact.question in owner.adopted:
+    if advice.is_ours(kind, name, fact.question) or fact.question in owner.adopted:
         return "proposed"
     return "assumed" if owner.is_assumed(fact.question) else default_origin

@@ -332,4 +332,4 @@ def who_chose_option(advice: Advice, decision: DecisionTaken, option: str) -> Or
 
 def _is_stated_by_user(advice: Advice, kind: str, name: str, question: str) -> bool:
     owner = advice.design.site(name) if kind == "site" else advice.design.workload(name)
-    return question in owner.stated and not advice.is_proposed(kind, name, question)
+    return question in owner.stated and not advice.is_ours(kind, name, question)

@@ -13,7 +13,7 @@ from knowledge.briefing.standing import Standing
 from knowledge.briefing.subjects.concerned import vm_names_if_findings_concern_raw_disks
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.assessment.model import TIMES
+from knowledge.estate.assessment.model import TIMES, Measure, Status
 from knowledge.estate.blueprint.machine_set import MachineSet, machine_set_from_names
 from knowledge.estate.capacity.failures import DISPUTED, Failure
 from knowledge.estate.capacity.site_capacity import Shortage
@@ -239,3 +239,9 @@ def _caveat_remark_kinds(
     needs_room = way in (Way.RESTART, Way.MANUAL_RESTART, Way.REPLICA_START, Way.NO_ROOM)
     if failure.room and needs_room and recovery.site in ("", failure.room_at):
         yield from (_SHORTAGES[shortage] for shortage in failure.room.shortages)
+
+
+def workloads_relying_on_isolated_backup(briefing: Briefing) -> list[str]:
+    """Return the workloads that survive ransomware only by an offline or immutable backup."""
+    rows = (row for row in briefing.assessment.rows if row.measure is Measure.ISOLATED_BACKUP)
+    return sorted({row.workload for row in rows if row.status is Status.MET})

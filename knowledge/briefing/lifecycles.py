@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from facts.releases import HOST_RELEASES, release_sort_key
 from knowledge.advice import Advice
+from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import facts_of
@@ -84,3 +85,14 @@ def upgrade_releases(advice: Advice, site: str) -> tuple[str, str] | None:
     facts = facts_of(advice, "site", site)
     start, end = (str(facts[field].value) for field in (START_FIELD, END_FIELD))
     return (start, end) if end in HOST_RELEASES else None
+
+
+def sites_by_upgrade_without_licences(advice: Advice) -> dict[str, list[str]]:
+    """Return the sites by their ``upgrade_to`` release, for which no licences are ordered."""
+    answers = resolved_answers_of(advice).sites
+    targets = ((str(answers[site]["upgrade_to"].value), site) for site in sorted(answers))
+    return group_by_key(
+        (target, site)
+        for target, site in targets
+        if target in HOST_RELEASES and target != answers[site]["host_release"].value
+    )

@@ -16,7 +16,7 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
-from knowledge.estate.capacity.site_capacity import NOT_STATED, Case
+from knowledge.estate.capacity.site_capacity import NOT_STATED, Case, Shortage
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,3 +120,13 @@ def sites_with_link_enough_only_today(briefing: Briefing) -> list[str]:
         own for own in links if speeds.get((own.source, own.target), inf) < own.mbps_with_growth
     )
     return list(dict.fromkeys(link.source for link in tight))
+
+
+def lacks_spare_host_after_failover(briefing: Briefing, cluster: Cluster) -> bool:
+    """Tell whether a cluster has the memory for its started replicas only with every host up."""
+    capacity = briefing.assessment.capacities[cluster.name]
+    whole, reduced = (capacity.case_with_hosts_down(down, with_copies=True) for down in (0, 1))
+    if not (cluster.clustered and whole and reduced):
+        return False
+    stopping = {Shortage.MEMORY, Shortage.PLACEMENT}
+    return stopping.isdisjoint(whole.shortages) and not stopping.isdisjoint(reduced.shortages)

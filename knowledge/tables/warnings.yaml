@@ -70,6 +70,7 @@
   findings:
     best-reachable: {nothing: refusal}
     refused-for-a-cluster: {nothing: refusal}
+    single-file-server: {nothing: no-requirement}
     two-nodes-without-witness: {nothing: refusal}
     group-on-linux: {undermines: [{status: at-risk, via: [takeover, copy-takeover], fallback: manual-failover-within-an-hour}]}
     one-adapter-alone: {undermines: [{status: not-met}]}

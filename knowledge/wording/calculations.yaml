@@ -48,7 +48,7 @@ windows: {en: "Windows Server licences", ja: "Windows Server のライセンス"
 windows.about: {en: "The table {table} counts the licences of **Windows Server** as hosts × cores.", ja: "**Windows Server** のライセンス数 (ホスト台数 × コア数) を表 {table} に示す。"}
 windows.sets: {en: "Standard needs one such set for every {guests} VMs on a host, which is the third factor.", ja: "Standard では、ホスト上の仮想マシン {guests} 台ごとに 1 セットが必要なため、セット数も掛ける。"}
 windows.peak: {en: "The number of VMs is the most that one host may come to run, replicas included.", ja: "最大台数は、1 台のホストで稼働しうる Windows Server の仮想マシンの数で、レプリカを含む。"}
-edition.stated: {en: "{edition}, as specified", ja: "{edition} (指定による)"}
+edition.stated: {en: "{edition}, which the hosts run", ja: "{edition} (ホストのエディション)"}
 edition.compare-owned: {en: "{edition}", ja: "{edition}"}
 edition.feature.s2d: {en: "{edition} (required for S2D)", ja: "{edition} (S2D に必要)"}
 edition.feature.guest-s2d: {en: "{edition}, which S2D in guests needs", ja: "{edition} (ゲスト内の S2D に必要)"}

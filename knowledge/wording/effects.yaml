@@ -1,6 +1,7 @@
 # The words around the tables of what happens, on page one and in chapter 2 of the rationale.
 mark: {en: "– {standing}", ja: "【{standing}】"}
 assumed: {en: "{incident}, we assume that {whom} must recover.", ja: "{incident}に{whom}を復旧するという要件は、仮定である。"}
+isolated-backup: {en: "The required recovery of {whom} from ransomware relies on an offline or immutable backup.", ja: "{whom}に求められるランサムウェア被害からの復旧は、オフラインまたは変更不可のバックアップを前提とする。"}
 conditions: {en: "These results depend on {what} ({decisions}).", ja: "以上の結果は、{what}を前提とする ({decisions})。"}
 misses: {en: Requirements unmet or in doubt, ja: 未達または要確認の要件}
 disk: {en: "{need}; with checkpoints, logs and free space, {gb} GB ({tb} TB)", ja: "{need}。チェックポイント、ログ、空き領域を含めると {gb} GB ({tb} TB)"}

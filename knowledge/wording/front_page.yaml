@@ -6,6 +6,7 @@ changes: {en: "After the changes below, the existing platform consists of {what}
 adds: {en: "We add {what}.", ja: "{what}を追加する。"}
 not-met: {en: "This design does not meet all requirements: {what}.", ja: "{what}ため、本設計には満たせない要件がある。"}
 two-layers: {en: "We use a guest cluster for {whom}, as requested; we advise against it ({decision}).", ja: "{whom}には、ご要望によりゲスト クラスターを採用するが、本書では推奨しない ({decision})。"}
+two-layers.ours: {en: "We use a guest cluster for {whom}, but the host cluster alone would do ({decision}).", ja: "{whom}にはゲスト クラスターを採用するが、ホスト クラスターだけでも足りる ({decision})。"}
 set-up.standby-servers: {en: "Build standby servers at {target} for {whom}.", ja: "{target}に、{whom}の待機用のサーバーを構築する。"}
 set-up.replication: {en: "Set up replication to {target} for {whom}: {method}.", ja: "{whom}について、{target}へのレプリケーションを設定する ({method})。"}
 set-up.broker: {en: "Add the Hyper-V Replica Broker role to the existing cluster at {sites}.", ja: "{sites}の既設クラスターに、Hyper-V レプリカ ブローカーの役割を追加する。"}
@@ -56,6 +57,7 @@ buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive
 buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
+buy.upgrade: {en: "Licences for the upgrade of {sites} to {release} are not included; without Software Assurance they must be bought.", ja: "{sites}を{release}に移行するためのライセンスは含まない。ソフトウェア アシュアランスがなければ、別途購入が必要である。"}
 buy.without: {en: "Not in the order: {what}.", ja: "{what}は、調達品に含まない。"}
 buy.without.software: {en: "backup software", ja: "バックアップ ソフトウェア"}
 buy.without.repository: {en: "an on-site backup repository", ja: "サイト内のバックアップ保存先"}

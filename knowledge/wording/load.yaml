@@ -35,6 +35,7 @@ case.copies: {en: with the replicas started, ja: レプリカの起動時}
 ordered: {en: "{amount} (to order)", ja: "{amount} (新規調達)"}
 ordered.shared: {en: "Share of {amount} (to order)", ja: "{amount}を共用 (新規調達)"}
 not-stated: {en: "Existing; size not specified", ja: "既設 (容量は未指定)"}
+no-spare: {en: "With the replicas started there is no spare host: if one is down, some VMs may not run.", ja: "レプリカの起動後は予備のホストがなく、1 台が停止すると一部の仮想マシンを稼働できないおそれがある。"}
 not-stated.line: {en: "Not specified", ja: "未指定"}
 lines: {en: "Each WAN link from {source} to {target}", ja: "{source}から{target}への各回線"}
 bandwidth: {en: Bandwidth, ja: 帯域幅}

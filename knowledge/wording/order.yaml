@@ -309,7 +309,7 @@ part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
 note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用する。"}
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
-note.file-server: {en: "Windows file servers provide the SMB 3 shares, and the storage system holds their disks. Their size is a starting value, not worked out from the load.", ja: "SMB 3 共有は Windows のファイル サーバーで提供し、そのディスクをストレージ装置に置く。ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
+note.file-server: {en: "The size of the file servers is a starting value, not worked out from the load.", ja: "ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.small-server.controller: {en: "The small server adds one domain controller outside the cluster. Microsoft recommends two outside it; we propose one to save cost.", ja: "小型サーバーで、クラスター外のドメイン コントローラーを 1 台追加する。Microsoft はクラスター外に 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
 note.small-server.shares: {en: "A small server holds the witness shares; an existing Windows server outside the cluster would also do.", ja: "クォーラム監視用の共有は、小型サーバーに置く。クラスター外に既設の Windows サーバーがあれば、それで代用できる。"}
 note.small-server.controller-and-shares: {en: "The same server holds the witness shares.", ja: "クォーラム監視用の共有も、同じサーバーに置く。"}
@@ -346,7 +346,7 @@ note.shared-disks: {en: "For {names}, the shared disks count once. They are take
 note.direct-disks: {en: "For {names}, the storage of the guests needs {size} GB for the shared disks. The hosts' volumes do not hold them.", ja: "{names}の共有ディスク ({size} GB) は、ホストのボリュームではなく、ゲスト用のストレージに確保する。"}
 note.attached: {en: "The hosts keep their VMs on the existing storage system, each on volumes of its own.", ja: "仮想マシンは、既設のストレージ装置上にホストごとのボリュームを作成して格納する。"}
 note.application-licences: {en: "Application licences for the VMs added to {names} are not included.", ja: "{names}の追加分のアプリケーション ライセンスは含まない。"}
-note.balancer: {en: "For {names}, a load balancer directs clients to a server that is running.", ja: "{names}では、稼働中のサーバーへの振り分けにロード バランサーを使用する。"}
+note.round-robin: {en: "For {names}, DNS round robin can replace the load balancers, but it does not notice a failed broker.", ja: "{names}では、ロード バランサーの代わりに DNS ラウンド ロビンも使用できるが、ブローカーの障害は検知できない。"}
 note.gpu.whole: {en: "For {names}, each VM needs a GPU, also after a restart on another host. The model and memory of the GPUs are not sized; check that the servers can hold them.", ja: "{names}には仮想マシンごとに GPU が必要であり、別のホストで再起動する場合は、そのホストにも空きが必要である。GPU の機種とメモリは算定していない。サーバーに搭載できることを確認する。"}
 note.gpu.shared: {en: "For {names}, every host needs the same GPU. Its model, memory and partitions are not sized, so one for each host is the minimum.", ja: "{names}のため、全ホストに同じ GPU が必要である。機種、メモリ、パーティション数は算定していないため、ホストあたり 1 枚は最小値である。"}
 note.extended: {en: "This site keeps the extended replica of {names} (extended replication), and its hosts have to be able to run it.", ja: "このサイトには、{names}の拡張レプリケーションのレプリカを置く。ホストには、そのレプリカを起動できる容量が必要である。"}
@@ -370,9 +370,8 @@ note.switches-alone: {en: "Switches are assumed to have up to {ports} ports.", j
 note.array-ports: {en: "The storage system needs {array} ports: {ports} for every {hosts} hosts. Have the vendor confirm that one system carries the load.", ja: "ストレージ装置には {array} ポート (ホスト{hosts}台ごとに {ports} ポート) を見込む。1 台で負荷を処理できるかどうかは、ベンダーに確認する。"}
 note.size-limit: {en: "A cluster of {hosts} hosts is at its supported limit, so further hosts need another cluster.", ja: "ホスト{hosts}台のクラスターはサポートの上限に達しているため、ホストを追加するには別のクラスターが必要である。"}
 note.size-limit.planned: {en: "A cluster of {hosts} hosts is at the size limit that we plan with, so further hosts should form another cluster.", ja: "ホスト{hosts}台のクラスターは設計上の上限に達しているため、追加するホストは別のクラスターにする。"}
-note.line-suffices: {en: "Copying data to {site} needs {needed}; the specified WAN link has {stated} Mbps and is not ordered.", ja: "{site}へのデータ転送には{needed}が必要である。指定された回線 ({stated} Mbps) で足りるため、調達しない。"}
 note.own-line: {en: "Replication to {site} needs a new WAN link; it does not use the existing {parts}.", ja: "{site}への複製には回線を新設する。既設の{parts}は、複製には使用しない。"}
-note.line-short: {en: "Copying data to {site} needs {needed} in all; the specified WAN link has only {stated} Mbps.", ja: "{site}へのデータ転送には合計{needed}が必要であるが、指定された回線は {stated} Mbps である。"}
+note.line-short: {en: "Copying data to {site} needs {needed} in all; the WAN link has only {stated} Mbps.", ja: "{site}へのデータ転送には合計{needed}が必要であるが、回線は {stated} Mbps である。"}
 note.peak.free: {en: "Any host may come to run all Windows Server guests and replicas ({guests}), so its peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) はどのホストでも稼働しうるため、ホストあたりの最大数は{peak}台である。"}
 note.peak.memory: {en: "The {guests} Windows Server guests and replicas move freely; a host's memory limits its peak to {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) は自由に移動する。メモリ容量から、ホストあたりの最大数は{peak}台である。"}
 note.peak.fixed: {en: "Of {guests} Windows Server guests and replicas, those that do not move are assumed to be spread evenly, so a host's peak is {peak}.", ja: "Windows Server のゲストとレプリカ ({guests}台) のうち、移動しないものは均等に配置すると想定し、ホストあたりの最大数を{peak}台とする。"}
@@ -388,7 +387,7 @@ note.feature.s2d: {en: "Storage Spaces Direct needs Datacenter.", ja: "記憶域
 note.feature.guest-s2d: {en: "Storage Spaces Direct in guests needs Datacenter.", ja: "ゲスト内の記憶域スペース ダイレクトには Datacenter が必要である。"}
 note.feature.storage-replica: {en: "Storage Replica without limits needs Datacenter.", ja: "記憶域レプリカを制限なく使用するには Datacenter が必要である。"}
 note.feature.gpu: {en: "GPUs in a cluster need Datacenter.", ja: "クラスターで GPU を使用するには Datacenter が必要である。"}
-note.stated: {en: "The edition is {edition}, as specified.", ja: "エディションは、指定どおり{edition}とする。"}
+note.stated: {en: "The edition is {edition}, which the hosts run.", ja: "エディションは、ホストに合わせて{edition}とする。"}
 note.chosen: {en: "The edition is {edition}.", ja: "エディションは{edition}とする。"}
 note.downgrade: {en: "The release of the hosts was not sold by core, so licences of Windows Server {release} with downgrade rights are counted.", ja: "ホストのバージョンはコア単位で販売されていないため、Windows Server {release}のライセンスをダウングレード権で使用するものとして数える。"}
 note.release-unknown: {en: "The release of the hosts is not known, so licences of Windows Server {release} with downgrade rights are counted.", ja: "ホストのバージョンが未定のため、Windows Server {release}のライセンスをダウングレード権で使用するものとして数える。"}
@@ -398,7 +397,7 @@ note.exempt: {en: "These hosts only receive replicas, so with Software Assurance
 note.could-be-exempt: {en: "These hosts only receive replicas: with Software Assurance at the source they would need no licence.", ja: "レプリカを受信するだけのホストであるため、複製元にソフトウェア アシュアランスがあればライセンスは不要になる。"}
 note.not-exempt: {en: "These hosts do more than receive Hyper-V replicas, so Software Assurance does not exempt them.", ja: "Hyper-V レプリカの受信専用ではないため、ソフトウェア アシュアランスがあってもライセンスは必要である。"}
 note.by-machine: {en: "With Software Assurance the guests could be licensed by VM instead: {cores} cores for those that run, not counting replicas (at least {least} each), plus the hosts' own licences.", ja: "ソフトウェア アシュアランスがあれば仮想マシン単位も選択でき、その場合は稼働する仮想マシンの分として{cores}コア (レプリカを除く。1 台あたり最小{least}コア) とホスト自身のライセンスが必要である。"}
-note.sql.edition.stated: {en: "The edition for {names} is {edition}, as specified.", ja: "{names}は、指定どおり{edition}とする。"}
+note.sql.edition.stated: {en: "The edition for {names} is {edition}.", ja: "{names}は、{edition}とする。"}
 note.sql.edition.suffices: {en: "For {names}, {edition} supports this design; check that the applications need no other edition.", ja: "{names}の構成は、{edition}で実現できる。アプリケーションに必要な機能は別途確認する。"}
 note.sql.edition.basic: {en: "For {names}, {edition} allows only basic availability groups, each with one database and no readable secondary.", ja: "{names}には、{edition}の基本的な可用性グループ (グループごとにデータベース 1 つ、セカンダリは読み取り不可) を使用する。"}
 note.sql.edition.members: {en: "The edition for {names} is {edition}, because Standard allows too few replicas or nodes.", ja: "{names}は、レプリカまたはノードの数が Standard の上限を超えるため、{edition}とする。"}

@@ -2,7 +2,7 @@
 title: {en: Recommended changes, ja: 推奨する対策}
 title.disaster: {en: Disaster recovery, ja: 災害対策の不足}
 title.protection: {en: Protection against failures, ja: 障害対策の不足}
-options: {en: Options for each change, ja: 対策ごとの選択肢}
+options: {en: "Options for each change", ja: "対策ごとの選択肢"}
 column.number: {en: "No.", ja: "No."}
 column.problem: {en: Problem, ja: 問題点}
 column.change: {en: Recommended change, ja: 推奨する対策}
@@ -18,7 +18,7 @@ net-order: {en: "Together they change it as follows: {order}.", ja: "すべて�
 remains: {en: "This remains after the changes above.", ja: "上記の対策後も、次の問題が残る。"}
 takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を補う。"}
 not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
-alternatives: {en: "Section {number} has the alternatives.", ja: "代替案は{number}節に示す。"}
+alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
 needs.one: {en: "With change {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
 needs.many: {en: "With changes {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
 

@@ -69,8 +69,7 @@ witness.not-with-s2d: {en: S2D does not support a disk witness., ja: S2D はデ�
 witness.disk-is-lost: {en: "A disk witness would be lost with its location, unless the storage is writable at both.", ja: 両方の場所から書き込めるストレージでない限り、ディスク監視は設置した場所とともに失われる。}
 witness.at-the-site: {en: "It is on site, because the cluster must keep running while the WAN link is down.", ja: "回線の障害中も稼働を続けるため、同じサイト内に置く。"}
 witness.no-azure: {en: A cloud witness would need Azure., ja: クラウド監視には Azure への接続が必要になる。}
-storage.proposed: {en: "Our proposal.", ja: "指定がないため提案する。"}
-storage.stated: {en: This type was specified., ja: 方式は確定済みである。}
+storage.proposed: {en: "Our proposal.", ja: "本書の提案である。"}
 storage.s2d: {en: It needs no storage system., ja: ストレージ装置が不要である。}
 storage.iscsi: {en: It needs no Fibre Channel equipment., ja: FC の機器が不要である。}
 storage.fc-san: {en: It takes none of the network ports., ja: ホストの NIC ポートを使用しない。}

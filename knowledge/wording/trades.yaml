@@ -120,7 +120,7 @@ why.exchange-without-dag: {en: "It costs less, and no requirement calls for a DA
 why.combined-clustering: {en: "No requirement needs the guest cluster, and one cluster is simpler to operate.", ja: "ゲスト クラスターを必要とする要件がなく、運用も簡素になる。"}
 why.processors-of-two-makers: {en: "Live migration works only between processors of one vendor.", ja: "ライブ マイグレーションは、同じメーカーのプロセッサ間でのみ使用できる。"}
 why.recovery-site-of-one-host: {en: "It costs least, and replicas need no cluster.", ja: "複製先にクラスターは必須でなく、費用を抑えられる。"}
-why.small-pool: {en: "While one is down, two still hold the data and share the load.", ja: "1 台の停止中も、残る 2 台がデータを保持し、負荷を分担する。"}
+why.small-pool: {en: "While one is down, two still hold the data.", ja: "1 台の停止中も、残る 2 台がデータを保持する。"}
 why.basic-group: {en: "It costs less, and no requirement calls for Enterprise.", ja: "Enterprise を必要とする要件がなく、費用を抑えられる。"}
 why.replication-in-the-clear: {en: "Microsoft recommends this, because Kerberos does not encrypt the traffic.", ja: "Kerberos では通信が暗号化されないため、Microsoft は証明書の使用を推奨している。"}
 why.required: {en: "A requirement of {whom} needs it: {what}.", ja: "この案でなければ、{whom}の「{what}」が未達となるおそれがある。"}

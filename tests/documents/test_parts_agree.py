@@ -66,8 +66,10 @@ def test_existing_hosts_get_both_ends_of_support(mixed):
     assert re.search("13 October 2026.*14 October 2031", report(mixed, "en"))
 
 
-def test_the_order_list_says_that_the_specified_link_is_not_bought(mixed):
-    assert "has 1,000 Mbps and is not ordered" in chapter(report(mixed, "en"), "Order list")
+def test_the_order_list_leaves_a_sufficient_link_to_the_capacity_table(mixed):
+    text = report(mixed, "en")
+    assert "1,000 Mbps" in chapter(text, "Capacity")
+    assert "1,000 Mbps" not in chapter(text, "Order list")
 
 
 @pytest.mark.sweep

@@ -77,7 +77,10 @@ def test_page_one_compares_results_and_leaves_the_details_to_chapter_two():
     assert not rationale.misses(text)
     details = rationale.chapter(report(assessed("depot"), "en"), "and their fixes")
     assert rationale.misses(details)
-    assert len(rationale.decisions(details)) == 4
+    assert len(rationale.recommended_changes(text)) == 4
+    others = [row["Alternative"] for row in rationale.decisions(details)]
+    assert others
+    assert not any(other.startswith(("Accept this", "Leave it")) for other in others)
 
 
 def test_a_missing_answer_has_a_row_and_nothing_is_promised():

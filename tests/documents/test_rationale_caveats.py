@@ -15,7 +15,7 @@ from knowledge.text.estate.assessment import duration_range_text
 from tests.documents.test_rationale_facts import CLUSTER, SIZE
 from tests.documents.test_report import SITE, advised, example
 from tests.support.example_advice import AS_OF
-from tests.support.rationale import chapter, decisions, rows
+from tests.support.rationale import chapter, rows
 
 pytestmark = pytest.mark.sweep
 
@@ -55,10 +55,11 @@ def test_a_guest_that_the_hosts_refuse_is_not_counted_again_as_out_of_support():
         f"  - {{name: {name}, site: S, product: other, guest_system: {system}, {SIZE}}}\n"
         for name, system in (("Scanner", 2003), ("Archive", 2012))
     )
-    fixes = chapter(report(advised(CLUSTER % "" + machines), "en"), "and their fixes")
+    text = report(advised(CLUSTER % "" + machines), "en")
+    fixes = chapter(text, "and their fixes")
     missed = {row["Status"]: row["VMs"] for row in rows(fixes, "Status")}
     assert (missed["Not met"], missed["At risk"]) == ("Scanner", "Archive")
-    assert sum("Scanner" in row["Subject"] for row in decisions(fixes)) == 1
+    assert sum("Scanner" in row["Problem"] for row in rows(text, "Problem")) == 1
 
 
 @pytest.mark.parametrize("is_required", [True, False])

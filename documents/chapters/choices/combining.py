@@ -113,6 +113,7 @@ def _reason_key_for_guest_cluster(context: Context, workload: Workload) -> str:
     """Return why a workload has a guest cluster: "specified", "slow-restart" or "best"."""
     decision = context.advice.decision("guest_layer", workload.name)
     stated = workload.origins.get("deployment") in (Origin.GIVEN, Origin.IMPORTED)
+    stated &= not context.advice.is_ours("workload", workload.name, "deployment")
     wish = options.option_requested_by_user(context, decision)
     asked_for = (wish and wish.id == "guest-cluster") or override_behind_choice(
         context.advice, decision

@@ -24,7 +24,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.products import Trait, has_trait
-from knowledge.briefing.answers.opening import opposed_guest_cluster_decisions
+from knowledge.briefing.answers.opening import is_guest_method_ours, opposed_guest_cluster_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.focus import workloads_with_strictest_host_outage_limit
 from knowledge.briefing.protection import Safeguard
@@ -389,7 +389,9 @@ def _objection_text(context: Context, trial: Trial) -> str:
     """Return that we advise against the chosen method, if page one says so."""
     opposed = (own.decision.workloads for own in opposed_guest_cluster_decisions(context.advice))
     is_opposed = trial.method.chosen and any(trial.case.table.name in names for names in opposed)
-    return context.text("why_design.chosen-against-advice") if is_opposed else ""
+    if not is_opposed or is_guest_method_ours(context.advice, trial.case.table.name):
+        return ""
+    return context.text("why_design.chosen-against-advice")
 
 
 def _reason_against_combining_and_other_view(context: Context) -> tuple[str, str]:

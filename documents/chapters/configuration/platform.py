@@ -153,9 +153,10 @@ def _witness_reason_keys(context: Context, cluster: Cluster, witness: Witness) -
 
 def _host_storage_setting_cells(context: Context, decision: DecisionTaken) -> Cells:
     kind = decision.chosen
-    proposed = context.advice.is_proposed("site", decision.name, f"shared_storage.{kind}")
-    origin = context.text("settings.storage.proposed" if proposed else "settings.storage.stated")
-    origin = context.with_section_reference(origin, "variants") if proposed else origin
+    answer = ("site", decision.name, f"shared_storage.{kind}")
+    origin = context.text("settings.storage.proposed") if context.advice.is_ours(*answer) else ""
+    if context.advice.is_proposed(*answer):
+        origin = context.with_section_reference(origin, "variants")
     return Cells("", context.join_sentences([origin, context.text(f"settings.storage.{kind}")]))
 
 

@@ -90,7 +90,7 @@ def _describe_planned_upgrade(context: Context, site: str) -> _PlannedUpgrade:
             & {"upgrade_host_release", "in_place_path"}
         )
     )
-    proposed = context.advice.is_proposed("site", site, "upgrade_to")
+    proposed = context.advice.is_ours("site", site, "upgrade_to")
     key = "settings.upgrade.proposed" if proposed else "settings.upgrade"
     texts = dict.fromkeys(_finding_text_with_footnotes(context, finding) for finding in findings)
     return _PlannedUpgrade(key, start, end, tuple(texts))

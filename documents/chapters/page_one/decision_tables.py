@@ -134,10 +134,18 @@ def _ids_told_by_plan(context: Context) -> set[str]:
 
 
 def options_of_plan_table(context: Context) -> Iterator[str]:
-    """Yield the options for each row of the plan."""
+    """Yield the options for each row of the plan, unless page one has told them all."""
     ids = _ids_told_by_plan(context)
     texts = customer_decision_texts(context.advice, context.language)
-    return _options_table(context, _OF_PLAN, [own for own in texts if own.numbered.id in ids])
+    shown = [own for own in texts if own.numbered.id in ids and _adds_to_plan(own)]
+    return _options_table(context, _OF_PLAN, shown)
+
+
+def _adds_to_plan(text: DecisionText) -> bool:
+    """Tell whether a decision has more to show than the recommended change and doing nothing."""
+    changes = [own for own in text.choices if not own.choice.is_current]
+    is_told = len(changes) == 1 and text.is_advised(changes[0])
+    return not is_told or bool(text.caveat or text.numbered.reply.remark)
 
 
 def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[str]:

@@ -15,7 +15,10 @@ from documents.writing.markdown import Tone, escape, status_cell
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Conditional
-from knowledge.briefing.incidents import workloads_with_assumed_requirement
+from knowledge.briefing.incidents import (
+    workloads_relying_on_isolated_backup,
+    workloads_with_assumed_requirement,
+)
 from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.plan.model import Plan
@@ -142,6 +145,8 @@ def _notes_on_assumed_requirements_and_conditions(context: Context) -> Iterator[
             yield context.text(
                 "effects.assumed", incident=when, whom=context.display_names(workloads)
             )
+    if relying := workloads_relying_on_isolated_backup(briefing):
+        yield context.text("effects.isolated-backup", whom=context.display_names(relying))
     # Planned changes are listed separately and need no customer decision.
     if conditions := [own for own in briefing.conditions if not own.changes]:
         numbers = [

@@ -18,6 +18,7 @@ from facts.question_bank import UNKNOWN
 from knowledge.briefing.answers.opening import (
     decisions_of_plan,
     decisions_on_built_guest_clusters,
+    is_guest_method_ours,
     opposed_guest_cluster_decisions,
 )
 from knowledge.briefing.briefing import briefing_of
@@ -77,6 +78,7 @@ def page_one_blocks(context: Context) -> Iterator[str]:
     )
     if is_empty:
         yield purchase.unordered_backup_sentence(context)
+        yield purchase.upgrade_licence_sentences(context)
     elif purchases := purchase.purchase_summary_paragraph(context):
         yield heading_or_bold_title(context, "front_page.buy")
         yield purchases
@@ -111,7 +113,9 @@ def _opening_paragraph(context: Context) -> str:
     if opposed:
         numbers = format_decision_numbers(context, [own.number for own in opposed])
         whom = context.display_names(names)
-        texts.append(context.text("front_page.two-layers", whom=whom, decision=numbers))
+        is_ours = any(is_guest_method_ours(advice, name) for name in names)
+        key = "front_page.two-layers.ours" if is_ours else "front_page.two-layers"
+        texts.append(context.text(key, whom=whom, decision=numbers))
     return context.join_sentences([*texts, plan.sentences_with_footnotes(context, wishes)])
 
 

@@ -41,3 +41,9 @@ def opposed_guest_cluster_decisions(advice: Advice) -> list[NumberedDecision]:
         for numbered in decisions_on_built_guest_clusters(advice)
         if not agreement_on(numbered, options_of(advice, numbered)).is_in_order
     ]
+
+
+def is_guest_method_ours(advice: Advice, workload: str) -> bool:
+    """Tell whether we proposed or recommended the protection inside a workload's guests."""
+    questions = ("deployment", "wishes.guest_layer")
+    return any(advice.is_ours("workload", workload, question) for question in questions)

@@ -16,6 +16,7 @@ from knowledge.search.trials import MISSED
 from knowledge.tables.warnings import Consequence, warning_entries_by_finding
 
 _ALWAYS_NAMED = ("combined-clustering", "overridden")
+_NAMED_IF_FIRM = ("oracle-licences-across-hosts", "single-file-server")
 NO_SPARE_HOST = "no-host-to-spare"
 ENDING_SUPPORT = (
     "new-hosts-near-end-of-support",
@@ -63,7 +64,7 @@ def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
 def _is_main_finding(advice: Advice, risk: RemainingRisk) -> bool:
     return isinstance(risk.cause, Risk) and (
         risk.kind in _ALWAYS_NAMED
-        or (risk.kind in ENDING_SUPPORT and risk.cause.has_firm_finding)
+        or (risk.kind in (*ENDING_SUPPORT, *_NAMED_IF_FIRM) and risk.cause.has_firm_finding)
         or (risk.kind == NO_SPARE_HOST and _concerns_guest_cluster(advice, risk))
         or (_loses_data(risk.cause) and not decisions_on_risk(advice, risk))
     )

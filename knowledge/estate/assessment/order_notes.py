@@ -24,7 +24,6 @@ from knowledge.estate.capacity.measured_use import (
     disk_gb_beyond_planned_space,
     iops_needed_at_site,
 )
-from knowledge.estate.capacity.replication import awaits_signed_upgrade
 from knowledge.estate.capacity.site_capacity import RESERVE, reserve_percent
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.applications import added_vms_needing_own_product_licence
@@ -41,6 +40,7 @@ from knowledge.guidance import figure, guidance
 from knowledge.tables.cost_weights import LIST_PRICES, usd_per_core_by_edition
 from knowledge.tables.storage_space import GB, GIB, TB
 
+_BROKER = "remote-desktop-broker"
 _USB_SERVER = "usb-device-server-follows-the-machine"
 
 
@@ -146,8 +146,7 @@ def _licence_notes_for_added_application_servers(blueprint: Blueprint, site: str
 def _belongs_in_owned_note(part: Part) -> bool:
     """Return whether the note on owned equipment lists a part.
 
-    It leaves out a stated replication link between sites, because a separate note gives that link's
-    load.
+    It leaves out a stated replication link between sites, because the capacity table has its load.
     """
     return bool(part.of) or not (part.to and part.to.site not in ("", part.site))
 
@@ -165,7 +164,9 @@ def _special_equipment_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         elif part.kind is PartKind.FILE_SERVER and part.state is Ownership.NEW:
             yield _order_note("file-server", NODES)
         elif part.kind is PartKind.LOAD_BALANCER:
-            yield _order_note("balancer", CLIENT_ACCESS, names=names)
+            brokers = [own for own in part.workloads if blueprint.workloads[own].product == _BROKER]
+            if brokers and part.state is not Ownership.OWNED:
+                yield _order_note("round-robin", CLIENT_ACCESS, names="\n".join(brokers))
         elif part.kind is PartKind.USB_SERVER:
             yield _order_note("usb-server", _USB_SERVER, names=names)
     if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
@@ -251,12 +252,11 @@ def _overcommitment_and_iops_notes(blueprint: Blueprint, site: str) -> Iterator[
 
 def _replication_link_notes(assessment: Assessment, site: str) -> Iterator[Note]:
     for link in assessment.lines:
-        if link.source == site and link.line and link.line_needed:
+        if link.source == site and link.line and link.line_needed and link.line < link.line_needed:
             least, most = link.least_needed, link.line_needed
-            if link.line >= most and awaits_signed_upgrade(assessment.blueprint, link):
-                continue  # it is ordered all the same
-            key = "line-suffices" if link.line >= most else "line-short"
-            yield _order_note(key, site=link.target, stated=link.line, least_mbps=least, mbps=most)
+            yield _order_note(
+                "line-short", site=link.target, stated=link.line, least_mbps=least, mbps=most
+            )
     parts = assessment.blueprint.parts_used_by_site(site)
     if bypassed := _owned_links_bypassed_by_new_link(parts):
         for target in _target_sites_of_new_replication_links(parts):

@@ -223,7 +223,11 @@ def _witness_parts_outside_hosts(
     for cluster in clusters:
         if cluster.witness and cluster.witness.location is not Location.HOSTS:
             state = Ownership.NEW
-            if cluster.existing and "storage" in blueprint.terms.for_site(site).owned:
+            stays = (
+                cluster.existing
+                and AnswerKey("site", site, "wishes.witness") not in blueprint.planned
+            )
+            if stays and "storage" in blueprint.terms.for_site(site).owned:
                 state = Ownership.UNKNOWN if "witness" in cluster.unobserved else Ownership.OWNED
             yield replace(witness_part(cluster.witness, state), clusters=(cluster.name,))
     for workload in workloads:

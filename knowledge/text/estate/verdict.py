@@ -55,7 +55,7 @@ def status_and_wish_sentences(
     """
     status = design_status_sentences(briefing, language)
     wishes = discouraged_and_unfollowed_wish_sentences(
-        briefing.blueprint, language, without=without
+        briefing.blueprint, language, without=without, ours=briefing.our_discouraged_options
     )
     return status, [sentence for sentence in wishes if sentence not in status]
 
@@ -183,25 +183,29 @@ def shared_reason_for_miss(miss: Miss, blueprint: Blueprint, language: str) -> S
     return SourcedText(status_reason_without_remarks(row, language, naming), next(records, None))
 
 
-def discouraged_and_unfollowed_wishes_text(blueprint: Blueprint, language: str) -> str:
+def discouraged_and_unfollowed_wishes_text(briefing: Briefing, language: str) -> str:
     """Describe the wishes that are built although discouraged, and those not followed; or empty."""
-    return join_sentences(
-        (part.text for part in discouraged_and_unfollowed_wish_sentences(blueprint, language)),
-        language,
-    )
+    ours = briefing.our_discouraged_options
+    parts = discouraged_and_unfollowed_wish_sentences(briefing.blueprint, language, ours=ours)
+    return join_sentences((part.text for part in parts), language)
 
 
 def discouraged_and_unfollowed_wish_sentences(
-    blueprint: Blueprint, language: str, *, without: Collection[Unfollowed] = ()
+    blueprint: Blueprint,
+    language: str,
+    *,
+    without: Collection[Unfollowed] = (),
+    ours: Collection[Unfollowed] = (),
 ) -> Iterator[SourcedText]:
     """Yield the discouraged wishes and the wishes not followed, each kind followed by its reasons.
 
     A wish is named once, with all sites or workloads that have it. ``without`` are discouraged
-    wishes that the caller tells itself.
+    wishes that the caller tells itself, and ``ours`` those that the user did not ask for.
     """
     discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
     for key, wishes in (
-        ("wishes.discouraged", [wish for wish in discouraged if wish not in without]),
+        ("wishes.discouraged", [wish for wish in discouraged if wish not in (*without, *ours)]),
+        ("wishes.ours", [wish for wish in ours if wish not in without]),
         ("assessment.unfollowed", blueprint.unfollowed),
     ):
         alike = group_by_key((blueprint.grounds_of_wishes[wish], wish.name) for wish in wishes)

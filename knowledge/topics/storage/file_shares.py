@@ -36,6 +36,12 @@ SERVERS = (
     *in_stage(
         Stage.LAYOUT,
         rule(
+            "single_file_server_is_a_single_point_of_failure",
+            when(smb3_server=one_of("single")),
+            then=_SMB3.finding_if_taken("single-file-server", WARNING),
+            cites="one-file-server-stops-all",
+        ),
+        rule(
             "scale_out_file_server_on_the_hosts_is_a_detour",
             when(smb3_server=one_of("sofs-on-the-hosts")),
             then=_SMB3.finding_if_taken("sofs-on-the-same-hosts", WARNING),

@@ -482,11 +482,18 @@ finding.outside-disks-not-copied:
 need.backup-server-rebuilt: {en: a rebuilt backup server before any restore, ja: 復元に先立つバックアップ サーバーの再構築}
 finding.backup-server-on-protected-hosts:
   name: {en: The backup server runs on what it protects, ja: 保護対象のホスト上にあるバックアップ サーバー}
-  en: An attack or a disaster destroys the backup server with the other VMs, and no restore starts until it is rebuilt.
-  ja: 攻撃や災害ではバックアップ サーバーもほかの仮想マシンとともに失われ、再構築するまで復元を開始できない。
+  en: An attack destroys the backup server with the other VMs, and no restore starts until it is rebuilt.
+  ja: 攻撃を受けるとバックアップ サーバーもほかの仮想マシンとともに失われ、再構築するまで復元を開始できない。
   remedy:
     en: Run it outside these hosts, with accounts of its own.
     ja: これらのホストの外部に配置し、専用のアカウントで管理する。
+finding.single-file-server:
+  name: {en: The SMB file server is a single point of failure, ja: SMB ファイル サーバーが単一障害点}
+  en: Whenever it fails or restarts, also for updates, all VMs on its shares stop.
+  ja: 障害時だけでなく更新のための再起動でも、共有上の仮想マシンがすべて停止する。
+  remedy:
+    en: Use a Scale-Out File Server, or a storage system that serves SMB 3 from redundant controllers.
+    ja: スケールアウト ファイル サーバーか、コントローラーを冗長化した SMB 3 対応のストレージ装置を使用する。
 finding.virtual-san-beyond-what-is-known:
   name: {en: "A virtual SAN beyond what is judged", ja: "判定の範囲を超える仮想 SAN"}
   en: The virtual SAN has more hosts than are judged, or spans two locations. Its behaviour then depends on the product.

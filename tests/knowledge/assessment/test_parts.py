@@ -420,7 +420,9 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
             fewer = {item.kind for item in set(result.order_items) - set(after.order_items)}
             assert fewer & ITEMS.get(part.kind, {part.kind}), part
         elif part.to and part.to.site not in ("", part.site) and not part.of:
-            assert part.to.site in notes(result, "line-suffices", part.site)
+            assert (part.site, part.to.site) in {
+                (it.source, it.target) for it in result.lines if it.line
+            }
         else:
             key = "owned" if part.state is Ownership.OWNED else "not-known"
             for language in ("en", "ja"):

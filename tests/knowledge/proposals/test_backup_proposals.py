@@ -99,7 +99,7 @@ def test_a_stated_line_has_to_carry_a_stated_copy_too(mbps, is_short):
     # 11 Mbps of replication and 8 of backups
     assert (result.status, ordered(result, "line")) == ("at-risk" if is_short else "met", {})
     notes = {note.key for note in hardware_notes(result.assessment, "Main")}
-    assert ("line-short" if is_short else "line-suffices") in notes
+    assert ("line-short" in notes) == is_short
 
 
 def test_the_copy_does_not_hold_what_is_not_backed_up():

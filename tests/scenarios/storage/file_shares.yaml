@@ -67,9 +67,10 @@
     verdicts:
       smb3 of host_storage of Single: discouraged
       smb3 of host_storage of Filer: suitable
-    findings: [nas-by-smb-alone of Filer]
+    findings: [nas-by-smb-alone of Filer, single-file-server of Single]
     severities:
       nas-by-smb-alone of Filer: info
+      single-file-server of Single: warning
 
 - name: Before 2019 hosts cannot use a share of their own cluster, and afterwards they need none.
   covers: [sofs-apart-before-2019, smb-loopback-from-2019]

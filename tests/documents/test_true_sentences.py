@@ -1,0 +1,100 @@
+"""Our choices are not called the customer's, and what costs money or uptime is said."""
+
+from dataclasses import replace
+
+import pytest
+
+from facts.answers import site_answers
+from facts.design import Entity
+from facts.design_file import parse
+from facts.sections.chosen_answers import PROPOSED, ChosenAnswer
+from facts.sections.own_words import ACCEPTED, DECLINED, OwnWords, Reply
+from hyperv_ha_advisor import assess, report
+from tests.support.plans import after_plan
+from tests.support.rationale import chapter
+
+CLUSTER = "host_count: 2, shared_storage: {iscsi: yes}"
+EXISTING = f"{CLUSTER}, standing: yes, host_cores: 16, host_installed_memory: 128"
+SMB = "host_count: 2, shared_storage: {smb3: yes}, smb3: {server: %s}"
+OTHER = "product: other"
+
+
+def design(site, workload=OTHER, more=""):
+    return parse(f"""
+schema: 1
+as_of: 2027-01-02
+sites:
+  - {{name: Main, host_release: 2022, {site}}}
+  {more}
+workloads:
+  - {{name: App, site: Main, processors: 2, memory: 8, disk_gb: 100, {workload}}}
+""").design
+
+
+def decided(given, reply):
+    return replace(given, own_words=OwnWords(replies={"missed-00000000": reply}))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("site", "workload", "section", "said"),
+    [
+        (CLUSTER, "product: oracle-database", "Main risks", "Oracle may require licences"),
+        (SMB % "single", OTHER, "Main risks", "file server is a single point of failure"),
+        (SMB % "sofs", OTHER, "Capacity", "(to order)"),
+        (f"{EXISTING}, upgrade_to: 2025", OTHER, "1. Summary", "2025 are not included"),
+        (
+            f"{CLUSTER}, backup: {{isolated: yes}}",
+            "product: other, survive: {corruption: yes}",
+            "1. Summary",
+            "relies on an offline or immutable backup",
+        ),
+        (CLUSTER, "product: remote-desktop-broker, deployment: pool", "Order list", "round robin"),
+    ],
+)
+def test_what_costs_money_or_uptime_has_its_line(site, workload, section, said):
+    assert said in chapter(report(assess(design(site, workload))), section)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("gb", "is_said"), [(48, True), (96, False)])
+def test_recovery_hosts_lack_a_spare_if_one_cannot_hold_80_gb(gb, is_said):
+    recovery = f"- {{name: DR, role: dr, host_release: 2022, {CLUSTER}, host_memory: {gb}}}"
+    copied = "product: other, instances: 10, survive: {site: yes}, second_copy: {site: DR}"
+    assert (
+        "there is no spare host" in report(assess(design(CLUSTER, copied, recovery)))
+    ) == is_said
+
+
+@pytest.mark.sweep
+def test_what_a_plan_adds_is_not_existing():
+    site = f"{EXISTING}, machine_backup: checkpoints, wishes: {{witness: nothing}}"
+    result = after_plan(design(site, "product: other, restore: {loss: 1 d, outage: 8 h}"))
+    bought, _, rest = chapter(report(result), "To buy").partition("uses the existing")
+    assert "TB of backup repository" in bought
+    assert "repository" not in rest
+    assert "witness" not in rest
+
+
+@pytest.mark.parametrize(
+    ("today", "stated", "owned"),
+    [("none", {}, "no"), ("in-guests", {}, None), ("none", {"existing.backup": "yes"}, "yes")],
+)
+def test_a_first_backup_has_no_repository_unless_one_is_specified(today, stated, owned):
+    site = Entity(
+        "Main", {"machine_backup": "from-host", **stated}, today={"machine_backup": today}
+    )
+    assert site_answers(site).get("existing.backup") == owned
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("answer", "was_proposed", "is_ours"),
+    [(ACCEPTED, False, True), (DECLINED, True, True), (DECLINED, False, False)],
+)
+def test_only_the_customers_own_choice_is_built_as_requested(answer, was_proposed, is_ours):
+    change = ChosenAnswer("site", ("Main",), "wishes.host_storage", "smb3")
+    before = (replace(change, value="", replaced="smb3", kind=PROPOSED),) if was_proposed else ()
+    given = design(SMB % "single" + ", wishes: {host_storage: smb3}")
+    text = report(assess(decided(given, Reply(answer, changes=(change,), side_changes=before))))
+    assert ("as requested" in text, "despite a drawback" in text) == (not is_ours, is_ours)
