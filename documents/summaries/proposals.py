@@ -7,9 +7,9 @@ from collections.abc import Iterator, Sequence
 from documents.chapters.sizing_table import sizing_comparison_blocks, sizing_table
 from documents.summaries import cheaper_model
 from documents.writing.markdown import bullets, escape, heading, join_blocks, table
-from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.ratings import variant_rating
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import HostCount, host_count_alternatives
 from knowledge.search.proposals.open_points import leaves_architecture_open
 from knowledge.search.proposals.variants import Variant, default_number
@@ -80,7 +80,7 @@ def _variant_card_blocks(
     variants: Sequence[Variant], chosen: Variant, language: str
 ) -> Iterator[str]:
     summaries = variant_cards(variants, language)
-    wishes = discouraged_and_unfollowed_wishes_text(briefing_of(variants[0].advice), language)
+    wishes = discouraged_and_unfollowed_wishes_text(blueprint_of(variants[0].advice), language)
     yield from map(escape, (wishes, low_headroom_warning(variants[0], language)))
     for number, card in enumerate(summaries, 1):
         yield heading(

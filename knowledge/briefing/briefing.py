@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from math import inf
 
@@ -27,7 +27,6 @@ from knowledge.briefing.systems import (
     count_added_running_vms,
     local_protection_method,
 )
-from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.conditions import (
     Condition,
     conditions_on_planned_changes,
@@ -46,33 +45,18 @@ from knowledge.estate.assessment.provisos import (
 from knowledge.estate.blueprint.machine_set import names_cover_workload
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.capacity.failures import Failure
-from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.search.lasting_results import cached_across_keeping
 
 
 def briefing_of(advice: Advice) -> Briefing:
     """Return the briefing that all outputs of an advice share."""
-    return cached_across_keeping(
-        advice,
-        "briefing",
-        lambda: Briefing(assessment_of(advice), _our_discouraged_options(advice)),
-    )
-
-
-def _our_discouraged_options(advice: Advice) -> list[Unfollowed]:
-    """Return the discouraged options that are built because we proposed or recommended them."""
-    return [
-        Unfollowed(name, topic, option)
-        for name, topic, option in assessment_of(advice).blueprint.discouraged_wishes
-        if advice.is_ours(DECISIONS[topic].subject, name, DECISIONS[topic].wish)
-    ]
+    return cached_across_keeping(advice, "briefing", lambda: Briefing(assessment_of(advice)))
 
 
 class Briefing:
     """What a reader is told about an assessment. Renderers choose, word and place its values."""
 
-    def __init__(self, assessment: Assessment, ours: Collection[Unfollowed] = ()) -> None:
-        self.our_discouraged_options = ours
+    def __init__(self, assessment: Assessment) -> None:
         self.assessment, self.blueprint = assessment, assessment.blueprint
         self._by_incident: dict[Incident, Mapping[str, Recovery]] = {}
         self._by_failure: dict[tuple[str, str], Mapping[str, Recovery]] = {}

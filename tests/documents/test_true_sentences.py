@@ -10,6 +10,7 @@ from facts.design_file import parse
 from facts.sections.chosen_answers import PROPOSED, ChosenAnswer
 from facts.sections.own_words import ACCEPTED, DECLINED, OwnWords, Reply
 from hyperv_ha_advisor import assess, report
+from tests.support.choosing import released, taken
 from tests.support.plans import after_plan
 from tests.support.rationale import chapter
 
@@ -98,3 +99,9 @@ def test_only_the_customers_own_choice_is_built_as_requested(answer, was_propose
     given = design(SMB % "single" + ", wishes: {host_storage: smb3}")
     text = report(assess(decided(given, Reply(answer, changes=(change,), side_changes=before))))
     assert ("as requested" in text, "despite a drawback" in text) == (not is_ours, is_ours)
+
+
+@pytest.mark.sweep
+def test_storage_stays_our_proposal_after_two_hosts_are_chosen():
+    text = report(assess(taken(released("thirteen-vms"), "small-pool", "two-hosts")))
+    assert "Our proposal. It needs no storage system." in text

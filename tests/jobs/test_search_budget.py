@@ -8,7 +8,7 @@ from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.plan import steps
 from knowledge.search.cures import cure_for_row
-from tests.support.rationale import decisions
+from tests.support.rationale import recommended_changes
 from tests.support.screen_driver import design_of, opened, take
 
 SITE = """
@@ -46,11 +46,11 @@ def test_an_ordinary_design_is_searched_in_full():
 
 
 def test_the_graver_refusal_is_searched_and_the_other_says_that_it_waits(spent):
-    first, second, *_ = decisions(report(assess(TWO_REFUSALS)))
-    assert "Many" in first["Subject"]
-    assert "still to be worked out" not in first["We recommend"]
-    assert "Few" in second["Subject"]
-    assert "still to be worked out" in second["We recommend"]
+    first, second, *_ = recommended_changes(report(assess(TWO_REFUSALS)))
+    assert "Many" in first["Problem"]
+    assert "still to be worked out" not in first["Recommended change"]
+    assert "Few" in second["Problem"]
+    assert "still to be worked out" in second["Recommended change"]
 
 
 def test_choosing_a_postponed_cure_searches_and_takes_it(spent):

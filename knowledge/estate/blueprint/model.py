@@ -142,6 +142,8 @@ class Blueprint:
         default_factory=dict, compare=False
     )
     """The Ethernet ports by site and speed in a signed order that release 1.7 or older began."""
+    our_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
+    """Those of ``discouraged_wishes`` that we proposed or recommended."""
 
     def ground_of(self, subject: str, name: str, cluster: str) -> Ground:
         """Return why a ``site`` or ``workload`` is refused."""

@@ -20,7 +20,7 @@ from facts.versions.earlier_defaults import (
     switch_ports_in_earlier_order,
 )
 from knowledge.advice import Advice, DecisionTaken
-from knowledge.decisions import MACHINE_COPIES, RESTARTING
+from knowledge.decisions import DECISIONS, MACHINE_COPIES, RESTARTING
 from knowledge.estate.blueprint.choices import Choice, Firmness, built_choice_for_decision
 from knowledge.estate.blueprint.model import (
     BUILDING_NAMES,
@@ -192,6 +192,11 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         ),
         bad_dependencies=tuple(faults),
         discouraged_wishes=discouraged,
+        our_discouraged_wishes=tuple(
+            (name, topic, option)
+            for name, topic, option in discouraged
+            if advice.is_ours(DECISIONS[topic].subject, name, DECISIONS[topic].wish)
+        ),
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
         signed_link_mbps={

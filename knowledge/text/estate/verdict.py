@@ -55,7 +55,7 @@ def status_and_wish_sentences(
     """
     status = design_status_sentences(briefing, language)
     wishes = discouraged_and_unfollowed_wish_sentences(
-        briefing.blueprint, language, without=without, ours=briefing.our_discouraged_options
+        briefing.blueprint, language, without=without
     )
     return status, [sentence for sentence in wishes if sentence not in status]
 
@@ -183,26 +183,24 @@ def shared_reason_for_miss(miss: Miss, blueprint: Blueprint, language: str) -> S
     return SourcedText(status_reason_without_remarks(row, language, naming), next(records, None))
 
 
-def discouraged_and_unfollowed_wishes_text(briefing: Briefing, language: str) -> str:
+def discouraged_and_unfollowed_wishes_text(blueprint: Blueprint, language: str) -> str:
     """Describe the wishes that are built although discouraged, and those not followed; or empty."""
-    ours = briefing.our_discouraged_options
-    parts = discouraged_and_unfollowed_wish_sentences(briefing.blueprint, language, ours=ours)
-    return join_sentences((part.text for part in parts), language)
+    return join_sentences(
+        (part.text for part in discouraged_and_unfollowed_wish_sentences(blueprint, language)),
+        language,
+    )
 
 
 def discouraged_and_unfollowed_wish_sentences(
-    blueprint: Blueprint,
-    language: str,
-    *,
-    without: Collection[Unfollowed] = (),
-    ours: Collection[Unfollowed] = (),
+    blueprint: Blueprint, language: str, *, without: Collection[Unfollowed] = ()
 ) -> Iterator[SourcedText]:
     """Yield the discouraged wishes and the wishes not followed, each kind followed by its reasons.
 
     A wish is named once, with all sites or workloads that have it. ``without`` are discouraged
-    wishes that the caller tells itself, and ``ours`` those that the user did not ask for.
+    wishes that the caller tells itself.
     """
     discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
+    ours = [Unfollowed(*wish) for wish in blueprint.our_discouraged_wishes]
     for key, wishes in (
         ("wishes.discouraged", [wish for wish in discouraged if wish not in (*without, *ours)]),
         ("wishes.ours", [wish for wish in ours if wish not in without]),
