@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.question_bank import PROPOSE, UNKNOWN
 from knowledge.advice import Advice
 from knowledge.briefing.answers.agreement import agreement_on
 from knowledge.briefing.answers.decided_options import options_of
@@ -44,6 +45,10 @@ def opposed_guest_cluster_decisions(advice: Advice) -> list[NumberedDecision]:
 
 
 def is_guest_method_ours(advice: Advice, workload: str) -> bool:
-    """Tell whether we proposed or recommended the protection inside a workload's guests."""
+    """Tell whether we chose the protection inside a workload's guests, and nobody asked for it."""
     questions = ("deployment", "wishes.guest_layer")
-    return any(advice.is_ours("workload", workload, question) for question in questions)
+    ours = [own for own in questions if advice.is_ours("workload", workload, own)]
+    entity = advice.design.workload(workload)
+    asked = {entity.answers.get(own) for own in questions if own not in ours}
+    asked |= {own.option for own in entity.overrides if own.decision == "guest_layer"}
+    return bool(ours) and asked <= {None, PROPOSE, UNKNOWN, "none", "standalone"}
