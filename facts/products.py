@@ -47,6 +47,8 @@ class Trait(StrEnum):
     """The product can form a guest cluster although none of its deployments says so."""
     CLUSTERS_ON_A_SHARE = "clusters-on-a-share"
     """A guest cluster of the product is known to run with its data on an SMB share."""
+    STANDBYS_DO_NOT_VOTE = "standbys-do-not-vote"
+    """The vendor's own replication runs on without a majority of its servers."""
     MAY_BE_STATELESS = "may-be-stateless"
     """A second VM can be all that load balancing lacks."""
 

@@ -166,7 +166,8 @@ oracle-database:
   name: {en: Oracle Database, ja: Oracle Database}
   size: {processors: 4, memory: 32, disk_gb: 500}
   deployments: [standalone, vendor]
-  traits: [database, transaction-log, own-data, licensed-by-core, third-party, on-linux]
+  traits: [database, transaction-log, own-data, licensed-by-core, third-party, on-linux,
+    standbys-do-not-vote]
   synchronous_standby: oracle-data-guard-can-lose-nothing
   name_parts: [ora, oracle]
   purposes: [oracle database, oracle db, oracle, オラクル]

@@ -75,6 +75,8 @@ def decisions_on_refused(
 def other_ways_out(advice: Advice, kind: str, names: Sequence[str]) -> Iterator[kinds.Choice]:
     """Yield the ways out of a refusal that the plan settles in passing, without that step."""
     for step in decisions_on_refused(advice, kind, names) if is_small_design(advice) else ():
+        if isinstance(step, kinds.Refused) and "platform" in dict(step.obstacles):
+            continue  # nothing runs at the site without this step
         for own in step.settles:
             if isinstance(own, kinds.Refused) and not set(own.names).isdisjoint(names):
                 taken = step.best_fix.changed_answers.keys()

@@ -58,7 +58,7 @@ way.waits: {en: "back after {name}", ja: "{name}の復旧後に再開"}
 way.switchover: {en: "manual failover", ja: "手動フェールオーバー"}
 way.manual-restart: {en: manual restart, ja: 手動で再起動}
 way.replica-start: {en: "manual VM failover", ja: "VM の手動フェールオーバー"}
-way.azure-addresses: {en: "Azure assigns the VMs' addresses", ja: "Azure が仮想マシンにアドレスを割り当て"}
+way.azure-addresses: {en: "Azure assigns addresses", ja: "Azure がアドレスを付与"}
 way.azure-failover: {en: "failover to Azure", ja: "Azure へフェールオーバー"}
 way.restore: {en: restore from backup, ja: バックアップから復元}
 way.open: {en: not yet known, ja: 未確定}

@@ -45,6 +45,7 @@ USED_OTHERWISE = {
     "host_partners": "arrives as moves_between_hosts",
     "directory.outside": "arrives, with copies at other sites, as controller_outside",
     **dict.fromkeys(PREFERENCES_THAT_BREAK_TIES, "breaks ties, and says what is planned"),
+    "backup.method": "arrives as machine_backup",
     "restore.back_to": "arrives as back_to_days",
     "s2d.drive_gb": "arrives as s2d_host_tb, s2d_pool_tb and s2d_pool_gb",
     # survive.corruption decides which questions are asked, so it needs no exemption

@@ -14,6 +14,7 @@ from knowledge.briefing.answers.replies import numbered_decisions, unmatched_rep
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.needed_steps import steps_needed_by
+from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.changes import changes_at_site
@@ -190,3 +191,9 @@ def test_the_rows_name_each_cause_and_nothing_that_a_later_step_undoes():
         assessment_of(plan_of(advice).after).blueprint.workloads["Files"].guest_layer == "nothing"
     )
     assert not [row for row in plan_rows(advice, "en") if "guest cluster" in row.change]
+
+
+def test_a_later_step_keeps_the_id_that_its_fault_has_today():
+    advice = assess(load(Path(__file__).parent / "designs" / "target-out-of-reach.yaml")).advice
+    [refusal] = [cause for cause in causes_of(advice) if cause.topic == "refused"]
+    assert plan_of(advice).steps[1].id == refusal.id

@@ -218,3 +218,17 @@ def test_names_in_the_opposite_order_change_no_result_and_no_answer(source):
     replies = replies_under_later_ids(before, after)
     assert_same_result(before, after, "renaming")
     assert set(replies) == {one.id for one in numbered_decisions(after)}
+
+
+@pytest.mark.parametrize("second", ["Annex", "Zone"])
+def test_the_main_site_orders_a_link_that_both_sites_use_alike(second):
+    needs = "product: other, disk_gb: 90, disaster: {loss: 1 h, outage: 4 h}"
+    design = parse(f"""
+schema: 1
+sites: [{{name: Main, host_release: 2025}}, {{name: {second}, role: dr, host_release: 2025}}]
+workloads:
+- {{name: One, site: Main, {needs}, second_copy: {{site: {second}}}}}
+- {{name: Two, site: {second}, {needs}, second_copy: {{site: Main}}}}
+""").design
+    order = assessment_of(fresh_advice(design)).order_items
+    assert [item.site for item in order if item.kind == "line"] == ["Main"]

@@ -305,7 +305,14 @@ def test_every_answer_to_a_question_could_be_a_condition() -> None:
                     japanese_connective_form(said)
 
 
-UNREAD = ("adapters", "second_copy_other_host", "memory", "host_memory", "s2d_drive_gb")
+UNREAD = (
+    "adapters",
+    "second_copy_other_host",
+    "memory",
+    "host_memory",
+    "s2d_drive_gb",
+    "backup_method",
+)
 """Read only through fields that are worked out from them."""
 
 

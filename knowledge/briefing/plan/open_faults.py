@@ -27,6 +27,7 @@ class OpenFaults:
 
         The cause may have been raised after earlier steps. Its decision names today's rows.
         """
+        cause = self._as_raised_today(cause)
         remedies = [
             replace(remedy, rows=rows)
             for remedy in cause.remedies
@@ -53,6 +54,21 @@ class OpenFaults:
             self._take_rows(own.rows)
             if isinstance(own, Refused):
                 self._take_refusal(own)
+
+    def _as_raised_today(self, cause: Refused | Missed) -> Refused | Missed:
+        """Return the open refusal that has the rows of a later miss, or else the cause itself."""
+        if isinstance(cause, Missed):
+            missed = {*map(problem_key, cause.rows)}
+            for refusal in self._refusals:
+                if missed == {*map(problem_key, refusal.rows)}:
+                    return replace(
+                        refusal,
+                        remedies=cause.remedies,
+                        fixes=cause.fixes,
+                        raised_in=cause.raised_in,
+                        is_postponed=cause.is_postponed,
+                    )
+        return cause
 
     def _take_refusal(self, refusal: Refused) -> None:
         subjects = refusal.sites, refusal.workloads

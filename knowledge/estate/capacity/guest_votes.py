@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.products import Trait, has_trait
 from knowledge.estate.blueprint.model import Event, GuestGroup, Location, Role, Workload
 from knowledge.estate.capacity.votes import FIXED, Loss, Votes
 from knowledge.guidance import figure
@@ -45,8 +46,7 @@ def worst_votes_after_host_or_location_loss(
 
 def voters_of_vendor_cluster(workload: Workload) -> int:
     """Return the members of another vendor's cluster that are taken to vote; 0 for a pair."""
-    # The standbys of Oracle Data Guard do not vote.
-    if workload.deployment != VENDOR or workload.product == "oracle-database":
+    if workload.deployment != VENDOR or has_trait(workload.product, Trait.STANDBYS_DO_NOT_VOTE):
         return 0
     members = len(workload.machines_in_roles(Role.MEMBER))
     return members if members >= figure(VENDOR_MAJORITY, "members") else 0

@@ -147,13 +147,18 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
 
     A link serves both directions, so the site that sends more lists it.
     """
+
+    def rank_as_buyer(link: Replication) -> tuple[float, bool, str]:
+        source = blueprint.sites[link.source]  # a tie must not depend on the names of the sites
+        return -link.line_needed, source.role == "dr", source.host_prefix
+
     for link in links:
         if link.source != site:
             continue
         both_directions = [
             other for other in links if {other.source, other.target} == {site, link.target}
         ]
-        busier = link is max(both_directions, key=lambda other: other.line_needed)
+        busier = link is min(both_directions, key=rank_as_buyer)
         if busier and (
             link_must_be_ordered(blueprint, link) or awaits_signed_upgrade(blueprint, link)
         ):
