@@ -140,6 +140,11 @@ class NetFix:
         return sorted({*self.fix.narrowed_sites, *of_cures})
 
     @property
+    def upgrades_guests(self) -> bool:
+        """Whether some VMs get another guest OS or product release."""
+        return any(at.question in ("guest_system", "product_release") for at, _ in self.answers)
+
+    @property
     def sites_to_measure(self) -> list[str]:
         """The sites on whose assumed daily change the fix rests."""
         rows = (row for remedy in self.fix.remedies for row in remedy.rows)

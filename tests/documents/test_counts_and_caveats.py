@@ -1,0 +1,22 @@
+"""Counts agree with the input, and what the order leaves out is said. Model-labelled."""
+
+from facts.design_file import parse
+from hyperv_ha_advisor import assess
+from knowledge.text.search.plan import plan_rows
+from tests.support.sized_designs import AS_OF
+
+HQ = "{name: HQ, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}"
+
+
+def assessed(*workloads, dr=""):
+    sites = f"{HQ}, {{name: DR, role: dr, host_release: 2025, {dr}}}" if dr else HQ
+    systems = ", ".join(f"{{name: W{n}, site: HQ, {own}}}" for n, own in enumerate(workloads))
+    links = "links: [{between: [HQ, DR]}]" if dr else ""
+    loaded = parse(f"schema: 1\nsites: [{sites}]\nworkloads: [{systems}]\n{links}")
+    assert loaded.design, loaded.problems
+    return assess(loaded.design, AS_OF)
+
+
+def test_a_guest_upgrade_does_not_look_free():
+    (row,) = plan_rows(assessed("product: other, guest_system: 2003").advice, "en")
+    assert row.work.count("The order excludes this work") == 1
