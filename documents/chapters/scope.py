@@ -19,6 +19,7 @@ from facts.sections.machines import Machine as Listed
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.names import labels_for_workloads
 from knowledge.briefing.outcomes.misses import guest_os_too_old_or_new
+from knowledge.briefing.subjects.additions import stated_vms_at_other_sites
 from knowledge.estate.blueprint.model import CONTROLLER, UNLISTED, Machine, Role, Workload
 from knowledge.estate.planning.scope import is_mostly_desktops, planned_and_left_out_vms
 from knowledge.guidance import guidance
@@ -74,7 +75,7 @@ def scope_summary_paragraph(context: Context) -> str:
 
 
 def _running_vms_added_by_design(workload: Workload) -> list[Machine]:
-    listed_vms = set(workload.stated_members)
+    listed_vms = set(workload.stated_machines)
     running = workload.machines_in_roles(Role.MEMBER, Role.STANDBY, Role.WITNESS)
     return [vm for vm in running if vm not in listed_vms]
 
@@ -88,6 +89,12 @@ def added_vm_sentences(context: Context) -> Iterator[str]:
         yield context.text("scope.added.names", what=_describe_added_vms(context, redundant))
     if local:
         yield context.text("scope.added.local.at", what=_describe_added_vms(context, local))
+
+
+def moved_vms_sentence(context: Context) -> str:
+    """Return a sentence on the stated VMs that the design places at another site, if any."""
+    moved = stated_vms_at_other_sites(context.blueprint)
+    return context.text("scope.moved", what=_describe_added_vms(context, moved)) if moved else ""
 
 
 def _describe_added_vms(context: Context, added: Sequence[Machine]) -> str:
@@ -169,7 +176,9 @@ def scope_section(context: Context) -> Iterator[str]:
     yield from division.cluster_division_table(context)
     off = sum(bool(vm.power) for vm in entries)
     switched_off = context.text("scope.switched-off", vms=context.vm_count_text(off)) if off else ""
-    yield context.join_sentences([switched_off, *added_vm_sentences(context)])
+    yield context.join_sentences(
+        [switched_off, moved_vms_sentence(context), *added_vm_sentences(context)]
+    )
     yield _paragraph_on_left_out_vms(context)
 
 
@@ -179,7 +188,7 @@ def _system_tables(context: Context, *, has_list: bool) -> Iterator[str]:
     named = any(
         system_name_of_vm(blueprint, workload, vm)
         for workload in context.workloads
-        for vm in workload.stated_members
+        for vm in workload.stated_machines
     )
     tiered = any(tier_name(blueprint, workload) for workload in context.workloads)
     by_systems = len(context.workloads) > 1 and (named or tiered or len(context.sites) > 1)
@@ -254,12 +263,12 @@ def _vm_count_by_site_sentence(context: Context) -> str:
 
 
 def _products_and_vm_counts(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted((own.product, len(own.stated_members)) for own in workloads))
+    return tuple(sorted((own.product, len(own.stated_machines)) for own in workloads))
 
 
 def _vm_count_and_system_names_cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
-    pairs = [(own, vm) for own in workloads for vm in own.stated_members]
+    pairs = [(own, vm) for own in workloads for vm in own.stated_machines]
     labels = labels_for_workloads(blueprint, (workload.name for workload in workloads))
     names = [system_label_text(label, language) for label in labels.elements()]
     if len(set(names)) > _MAX_SYSTEMS:
@@ -272,15 +281,15 @@ def _cells_for_each_of_alike_sites(context: Context, workloads: Sequence[Workloa
     kinds = [
         product_or_server_kind_name([own], context.language)
         for own in workloads
-        for _ in own.stated_members
+        for _ in own.stated_machines
     ]
     count = context.text("scope.each", count=len(kinds))
     return [count, escape(system_names_with_vm_counts(kinds, context.language))]
 
 
 def _clusters_with_own_column(context: Context) -> list[str]:
-    """Return the clusters that run member VMs if there are exactly two; else no clusters."""
-    homes = {vm.cluster for own in context.workloads for vm in own.machines_in_roles(Role.MEMBER)}
+    """Return the clusters that run stated VMs if there are exactly two; else no clusters."""
+    homes = {vm.cluster for own in context.workloads for vm in own.stated_machines}
     ordered = [name for name in context.blueprint.clusters if name in homes]
     return ordered if len(ordered) == _MAX_COLUMNS else []
 
@@ -300,7 +309,7 @@ def _operating_system_rows(context: Context) -> Iterator[_OperatingSystemRow]:
     """Yield a row for each guest operating system, including those of VMs that are left out."""
     blueprint, counts = context.blueprint, dict[str, Counter[str]]()
     for own in context.workloads:
-        for vm in own.stated_members:
+        for vm in own.stated_machines:
             entry = inventory_entry_for_vm(blueprint, own, vm)
             counts.setdefault(_operating_system_id_for_table(vm.guest_system, entry), Counter())[
                 vm.cluster

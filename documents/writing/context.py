@@ -233,7 +233,7 @@ class Context:
     def count_stated_machines(self, names: Iterable[str]) -> int:
         """Return how many machines the customer has stated for the named workloads."""
         known = self.blueprint.workloads
-        return sum(len(known[name].stated_members) for name in set(names) if name in known)
+        return sum(len(known[name].stated_machines) for name in set(names) if name in known)
 
     def with_citations(self, text: str, *records: Guidance) -> str:
         """Return a sentence of ours with the source numbers of the records that support it."""

@@ -77,7 +77,9 @@ class Briefing:
     def sites(self) -> tuple[str, ...]:
         """The site names in the order of presentation: the site with the most VMs first."""
         workloads = self.blueprint.workloads.values()
-        machines = Counter(workload.site for workload in workloads for _ in workload.stated_members)
+        machines = Counter(
+            workload.site for workload in workloads for _ in workload.stated_machines
+        )
         return tuple(sorted(self.blueprint.sites, key=lambda site: -machines[site]))
 
     @cached_property
@@ -260,7 +262,7 @@ class Briefing:
         return System(
             workload=workload.name,
             site=workload.site,
-            listed=len(workload.stated_members),
+            listed=len(workload.stated_machines),
             added=count_added_running_vms(self.blueprint, workload),
             method=local_protection_method(self.blueprint, workload),
             is_replicated=has_copy_other_than_backup(workload),

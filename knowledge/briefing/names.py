@@ -161,7 +161,7 @@ class _Labeller:
         A name that somebody typed stands for the whole workload. Otherwise the labels come from the
         customer's list of VMs where possible.
         """
-        entity, count = self._blueprint.entities[workload.name], len(workload.stated_members)
+        entity, count = self._blueprint.entities[workload.name], len(workload.stated_machines)
         listed = () if entity.has_typed_name else entity.machines[:count]
         systems = [(vm.group, vm.purpose) for vm in listed]
         label_of = {system: self._system_label(*system, workload.site) for system in set(systems)}

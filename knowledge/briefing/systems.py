@@ -119,7 +119,7 @@ def count_added_running_vms(blueprint: Blueprint, workload: Workload) -> int:
     """Return how many running VMs the design adds to the customer's VMs of a workload."""
     running = workload.machines_in_roles(Role.MEMBER, Role.STANDBY, Role.WITNESS)
     controllers = sum(vm.workload == workload.name for vm in blueprint.added_controllers)
-    return len(running) - len(workload.stated_members) + controllers
+    return len(running) - len(workload.stated_machines) + controllers
 
 
 def replication_partner(blueprint: Blueprint, added: Machine) -> Machine | None:

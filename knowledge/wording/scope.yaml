@@ -40,6 +40,7 @@ staying.names: {en: "The present platform keeps {names}.", ja: "移行しない�
 platform.names: {en: "{names} manage the old platform and do not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
 platform.names.one: {en: "{names} manages the old platform and does not move.", ja: "{names}は移行元基盤の管理用であり、移行しない。"}
 added.names: {en: "For redundancy, the design adds {what}.", ja: "冗長化のため、{what}を追加する。"}
+moved: {en: "Of the VMs in scope, the design places {what}.", ja: "対象の仮想マシンのうち、{what}は復旧先に配置する。"}
 added.for: {en: "{vms} for {whom}", ja: "{whom}用の{vms}"}
 added.at: {en: "{vms} for {whom} at {sites}", ja: "{whom}用の{vms} ({sites})"}
 retiring.names: {en: "The inventory lists {names} as retired or retiring.", ja: "廃止とされているのは、{names}である。"}

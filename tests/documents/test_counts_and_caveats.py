@@ -1,8 +1,11 @@
 """Counts agree with the input, and what the order leaves out is said. Model-labelled."""
 
+import pytest
+
 from facts.design_file import parse
-from hyperv_ha_advisor import assess
+from hyperv_ha_advisor import assess, report
 from knowledge.text.search.plan import plan_rows
+from tests.support.rationale import chapter
 from tests.support.sized_designs import AS_OF
 
 HQ = "{name: HQ, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}"
@@ -20,3 +23,20 @@ def assessed(*workloads, dr=""):
 def test_a_guest_upgrade_does_not_look_free():
     (row,) = plan_rows(assessed("product: other, guest_system: 2003").advice, "en")
     assert row.work.count("The order excludes this work") == 1
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("pair", "dr"),
+    [
+        ("dhcp-server, deployment: dhcp-failover, disaster: {outage: 5 min}", "host_count: 1"),
+        ("sql-server, deployment: log-shipping, wishes: {second_copy: log-shipping}", ""),
+    ],
+)
+def test_both_stated_partners_are_in_scope_and_neither_is_added(pair, dr):
+    text = report(
+        assessed(f"instances: 2, product: {pair}", "product: other, instances: 5", dr=dr), "en"
+    )
+    assert "**7" in text.partition("**Scope.**")[2].splitlines()[0]
+    assert "the design adds" not in text
+    assert ("for W0 at DR" in chapter(text, "Summary")) == bool(dr)

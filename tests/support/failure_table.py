@@ -42,7 +42,7 @@ def _check_names(failure, systems, section, row, blueprint, language):
     key = "briefing.site-lost" if section.site else f"briefing.failure.{section.incident}"
     assert failure == phrase(key, language, site=section.site)
     vms = vm_count_text(
-        sum(len(workloads[name].stated_members) for name in row.workloads), language
+        sum(len(workloads[name].stated_machines) for name in row.workloads), language
     )
     if systems == phrase("briefing.rest", language, vms=vms):
         named = {name for above in section.rows[:-1] for name in above.workloads}

@@ -120,7 +120,7 @@ class Words:
         is_whole = all(
             name in workloads and vm.cluster in homes
             for name in blueprint.workloads_by_tier[tier]
-            for vm in blueprint.workloads[name].stated_members
+            for vm in blueprint.workloads[name].stated_machines
         )
         return tier if is_whole else self.text("names.part", name=tier)
 
@@ -152,7 +152,7 @@ class Words:
         counts the listed ones, as the documents do, without those that the design adds.
         """
         if self.counts_vms_instead_of_systems:
-            listed = (self._blueprint.workloads[name].stated_members for name in workloads)
+            listed = (self._blueprint.workloads[name].stated_machines for name in workloads)
             return self.singular_or_plural_text(f"{key}.vms", sum(map(len, listed)))
         return self.singular_or_plural_text(
             key, sum(len(self.system_names_of_workloads([name])) for name in workloads)

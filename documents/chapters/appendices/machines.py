@@ -108,7 +108,7 @@ def _entries_for_workload(
     context: Context, workload: Workload, unsupported: set[str]
 ) -> Iterator[Entry]:
     copies = group_by_key((vm.number, vm) for vm in workload.machines if vm.is_replica)
-    own = set(workload.stated_members)
+    own = set(workload.stated_machines)
     running = (vm for vm in workload.machines if not vm.is_replica)
     for (*_, is_new), alike in group_by_key(
         ((vm.name, vm.cluster, vm.role, vm.certain, vm not in own), vm) for vm in running
@@ -135,7 +135,7 @@ def _entry_for_alike_vms(
     blueprint, vm = context.blueprint, alike[0]
     listed = None if is_new else inventory_entry_for_vm(blueprint, workload, vm)
     system = escape(
-        system_name_of_vm(blueprint, workload, workload.stated_members[0] if is_new else vm)
+        system_name_of_vm(blueprint, workload, workload.stated_machines[0] if is_new else vm)
     )
     purpose = escape(listed.purpose) if listed and listed.purpose else system or ""
     purpose = purpose if vm.name else ""

@@ -33,6 +33,8 @@ def planned_changes_section(context: Context) -> Iterator[str]:
     additions = list(scope.added_vm_sentences(context))
     if added > _MAX_NAMED_VMS:
         additions = [context.text("scope.added", vms=context.vm_count_text(added))]
+    if moved := scope.moved_vms_sentence(context):
+        additions.append(moved)
     items += (context.with_section_reference(text, "scope") for text in additions)
     if items:
         yield heading_or_bold_title(context, "planned.title")

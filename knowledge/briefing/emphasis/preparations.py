@@ -122,13 +122,13 @@ def ending_guest_support(advice: Advice) -> Iterator[Preparation]:
     """Yield, for page one, each guest OS whose support ends within a year."""
     workloads = blueprint_of(advice).workloads
     owners = group_by_key(
-        (vm.guest_system, name) for name in workloads for vm in workloads[name].stated_members
+        (vm.guest_system, name) for name in workloads for vm in workloads[name].stated_machines
     )
     for system in (system for system in WINDOWS_SERVER if system in owners):
         span = support_period_of_release(system)
         if support_state_on_date(span, advice.as_of) == "ending":
             machines, names = len(owners[system]), tuple(dict.fromkeys(owners[system]))
-            is_whole = machines == sum(len(workloads[name].stated_members) for name in names)
+            is_whole = machines == sum(len(workloads[name].stated_machines) for name in names)
             yield Preparation(
                 "ending",
                 workloads=names if is_whole and len(names) <= _MAX_NAMED else (),

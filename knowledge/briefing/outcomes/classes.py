@@ -167,7 +167,7 @@ def group_systems_into_classes(
 
 def _unnamed_vm_count(blueprint: Blueprint, part: Workload) -> int:
     """Return the size of a part that has no system name, and so nothing else to be ranked by."""
-    return len(part.stated_members) if is_known_only_by_vm_names(blueprint, part.name) else 0
+    return len(part.stated_machines) if is_known_only_by_vm_names(blueprint, part.name) else 0
 
 
 def _largest_alike_set_of_unnamed_workloads(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster, Workload
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster, Machine, Workload
 from knowledge.estate.planning.stated.running_settings import running_copy
 
 
@@ -41,6 +41,16 @@ def additions_to_existing_hosts(blueprint: Blueprint) -> Additions:
         ),
         certificate_sites=sorted(certified),
     )
+
+
+def stated_vms_at_other_sites(blueprint: Blueprint) -> list[Machine]:
+    """Return the customer's VMs that the design places away from the site of their workload."""
+    return [
+        vm
+        for workload in blueprint.workloads.values()
+        for vm in workload.stated_machines
+        if blueprint.clusters[vm.cluster].site != workload.site
+    ]
 
 
 def _source_and_target(blueprint: Blueprint, workload: Workload) -> tuple[Cluster, Cluster]:

@@ -307,6 +307,12 @@ class Workload:
         return tuple(vm for vm in members if not vm.is_added_by_design) or members[:1]
 
     @property
+    def stated_machines(self) -> tuple[Machine, ...]:
+        """The stated members, and the customer's VMs that serve as their standbys."""
+        standbys = self.machines_in_roles(Role.STANDBY)
+        return (*self.stated_members, *(vm for vm in standbys if not vm.is_added_by_design))
+
+    @property
     def members_and_standbys_in_group(self) -> tuple[Machine, ...]:
         """The workload's members, with the standbys that belong to the same guest group."""
         if self.copy is not None and self.copy.joins_group:

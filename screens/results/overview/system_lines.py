@@ -87,6 +87,6 @@ def _system_names_or_vm_count(briefing: Briefing, names: Sequence[str]) -> str:
     if not is_users_name and text_width_in_columns(text) > _NAME_WIDTH:
         workloads = briefing.blueprint.workloads
         text = vm_count_text(
-            sum(len(workloads[name].stated_members) for name in names), current_language()
+            sum(len(workloads[name].stated_machines) for name in names), current_language()
         )
     return escaped(text)
