@@ -390,7 +390,7 @@ cure.clustered-role: {en: "Make it a clustered role, with its disks on the clust
 cure.change: {en: "{what} to {value}", ja: "{what}を「{value}」に"}
 hint.refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構成できない項目を修正する。"}
 hint.guest-too-old: {en: "Upgrade or retire these VMs, or keep them on another platform.", ja: 該当する仮想マシンを更改または廃止するか、別の基盤に残す。}
-hint.guest-not-listed: {en: "Have the vendor confirm support on Hyper-V, or keep these VMs on another platform.", ja: Hyper-V でのサポートを製造元に確認するか、別の基盤に残す。}
+hint.guest-not-listed: {en: "Upgrade, retire or leave out these VMs, unless their vendor supports Hyper-V.", ja: 製造元が Hyper-V をサポートしていなければ、更改、廃止、対象外のいずれかとする。}
 hint.too-many-machines: {en: Divide the VMs among more hosts or clusters., ja: ホストやクラスターを増やして、仮想マシンを分ける。}
 hint.too-many-in-use: {en: Add hosts., ja: ホストを追加する。}
 hint.developer-in-production: {en: "License the Standard or Enterprise edition, or mark the system as a test system if production does not use it.", ja: Standard または Enterprise エディションのライセンスを購入する。本番で使用しないシステムであれば、開発・検証環境として指定する。}

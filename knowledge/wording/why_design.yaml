@@ -36,7 +36,7 @@ variants.s2d:
   ja: 記憶域スペース ダイレクト (S2D) はホストの内蔵ドライブを束ねるため、ストレージ装置が不要である。その代わり、ホストの担当者がストレージも運用することになる。
 variants.slowest: {en: "The downtime shown is that of the system that recovers last.", ja: "停止時間は、復旧が最も遅いシステムの値である。"}
 variants.manual: {en: "a failed host's VMs are not restarted automatically", ja: "故障したホストの仮想マシンを自動では再起動しない"}
-variants.manual.for: {en: "an operator has to recover {whom} after a host failure", ja: "ホストの障害時に、{whom}の復旧が手動になる"}
+variants.manual.for: {en: "an operator has to recover a failed host's VMs (applies to {whom})", ja: "故障したホスト上の仮想マシンの復旧が手動になる (対象: {whom})"}
 variants.cost: {en: "It costs about {times} times as much as design {number}.", ja: "費用は案 {number} の約 {times} 倍。"}
 variants.cost.little-less: {en: "It costs a little less than design {number}.", ja: "費用は案 {number} よりわずかに低い見込み。"}
 variants.cost.little-more: {en: "It costs a little more than design {number}.", ja: "費用は案 {number} よりわずかに高い見込み。"}

@@ -154,3 +154,11 @@ def test_space_that_is_typed_in_tb_is_shown_in_the_same_tb():
     assert "40.0 TB" in chapter(text, "1. Summary")
     assert "drive makers" not in text
     assert "| 40 TB |" in appendices(advice, "en")["answers"]
+
+
+@pytest.mark.sweep
+def test_an_unsupported_guest_is_to_be_replaced_and_does_not_count_as_unchecked():
+    others = (vm(name, guest_system="other") for name in ("a", "b"))
+    text = report(advised(*others, vm("xp", **UNSUPPORTED), guest_system="other"), "en")
+    assert "supports 2 VMs whose" in text
+    assert "Upgrade, retire or leave out" in text

@@ -66,10 +66,10 @@ def not_checked_section(context: Context) -> Iterator[str]:
 def _skipped_check_sentence(context: Context, check: str, subjects: list[str]) -> str:
     what = capitalise_first_letter(context.escaped_phrase(f"assessment.unchecked.{check}"))
     if check == "guest":
-        return context.text(
-            "limits.unchecked.guest",
-            vms=context.vm_count_text(context.count_stated_machines(subjects)),
-        )
+        machines = (vm for own in context.workloads for vm in own.stated_machines)
+        count = sum(vm.has_unchecked_guest for vm in machines)
+        if count:
+            return context.text("limits.unchecked.guest", vms=context.vm_count_text(count))
     if set(subjects) == set(context.sites):
         return context.text("limits.unchecked.everywhere", what=what)
     return context.text("limits.unchecked", what=what, whom=context.display_names(subjects))

@@ -427,7 +427,7 @@ def _refusal_and_bad_dependency_rows(blueprint: Blueprint) -> Iterator[Row]:
 def _checks_skipped_as_out_of_scope(blueprint: Blueprint) -> Iterator[Unchecked]:
     """Yield the checks that cannot be made because the design does not describe their subject."""
     for name, workload in sorted(blueprint.workloads.items()):
-        if any(vm.guest_system in ("linux", "other") for vm in workload.machines):
+        if any(vm.has_unchecked_guest for vm in workload.machines):
             yield Unchecked("guest", name)
         if needs_restore_to_replacement_host(blueprint, workload):
             yield Unchecked("restore-hosts", workload.site)

@@ -61,6 +61,11 @@ class Machine:
         return self.role in _REPLICAS
 
     @property
+    def has_unchecked_guest(self) -> bool:
+        """Whether Hyper-V's support for the guest OS is not judged."""
+        return self.guest_system in ("linux", "other")
+
+    @property
     def is_added_by_design(self) -> bool:
         """Whether the design adds the machine, so that it has to be installed."""
         return self.origin is Origin.PROPOSED and not self.is_replica
