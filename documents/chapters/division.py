@@ -43,9 +43,13 @@ def cluster_division_table(context: Context) -> Iterator[str]:
         machines = [
             vm
             for workload in context.workloads
-            for vm in workload.stated_members
+            for vm in workload.stated_machines
             if vm.cluster in names
         ]
+        running = sum(
+            vm.cluster in names and vm.certain and not vm.is_replica
+            for vm in context.blueprint.machines_at(alike[0].site)
+        )
         sources = _inventory_cluster_names(context, machines)
         texts = [_reason_for_separate_cluster(context, alike[0], sources)]
         if len(alike) > 1 and not _is_cluster_division_stated(context, alike[0]):
@@ -59,7 +63,9 @@ def cluster_division_table(context: Context) -> Iterator[str]:
                     context.cluster_display_name(cluster.name) for cluster in alike
                 ),
                 f"{sum(cluster.hosts or 0 for cluster in alike):,}",
-                f"{len(machines):,}",
+                context.text("scope.division.added", stated=f"{len(machines):,}", n=added)
+                if (added := running - len(machines)) > 0
+                else f"{len(machines):,}",
                 context.join_sentences(texts),
             ]
         )

@@ -82,6 +82,7 @@ column.machines: {en: VMs, ja: 仮想マシン (台)}
 column.why: {en: What it is for, ja: 用途と分ける理由}
 division: {en: Clusters, ja: クラスターの分け方}
 division.about: {en: "The VMs are divided among the clusters {table}.", ja: "仮想マシンは、表 {table} のクラスターに分けて配置する。"}
+division.added: {en: "{stated} + {n} new", ja: "{stated} + 新規 {n}"}
 division.general: {en: "Runs all VMs that need no dedicated hosts.", ja: "専用のホストを必要としない仮想マシンを配置する。"}
 division.asked: {en: "Kept apart by a setting of this design.", ja: 本設計の設定により分離する。}
 division.source: {en: "Stays separate, as today, on the assumption that security or licensing requires it.", ja: "セキュリティまたはライセンス上の分離が必要とみなし、現行どおり専用のホストを使用する。"}

@@ -143,9 +143,19 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
             own for own in _risks_beyond(after, before) if not _was_only_hidden(own, before, after)
         ),
         exchanged=tuple(_exchanged_items(new_order, old_order)),
-        rebuilt_sites=tuple(sites_with_other_platform(before, after)),
+        rebuilt_sites=tuple(
+            site
+            for site in sites_with_other_platform(before, after)
+            if _main_platform(before, site) != _main_platform(after, site)
+        ),
         cost_percent=_cost_change_percent(new_order, old_order, before.design.prices),
     )
+
+
+def _main_platform(advice: Advice, site: str) -> list[tuple[bool, str]]:
+    """Return whether a site's main hosts are clustered, and their kind of storage."""
+    main = briefing_of(advice).blueprint.clusters_at(site)[:1]
+    return [(own.clustered, own.storage.kind) for own in main]
 
 
 def _was_only_hidden(risk: RemainingRisk, before: Advice, after: Advice) -> bool:

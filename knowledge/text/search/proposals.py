@@ -319,7 +319,8 @@ def _site_and_platform_label_per_cluster(
     blueprint: Blueprint, sites: set[str], language: str
 ) -> Iterator[tuple[str, str]]:
     for cluster in (cluster for cluster in blueprint.clusters.values() if cluster.site in sites):
-        kind = "clusters" if len(blueprint.clusters_at(cluster.site)) > 1 else "cluster"
+        count = sum(own.clustered for own in blueprint.clusters_at(cluster.site))
+        kind = "clusters" if count > 1 else "cluster"
         storage = cluster.storage
         if not cluster.clustered:
             lone = (own.hosts for own in blueprint.clusters_at(cluster.site) if not own.clustered)
