@@ -64,6 +64,7 @@ class Premise(StrEnum):
     STRETCHED_SUBNETS = "stretched-subnets"
     NLB = "nlb"
     SESSIONS_END = "sessions-end"
+    OUTSIDE_BALANCER = "outside-balancer"
     OUTSIDE_BROKER = "outside-broker"
 
 
@@ -312,6 +313,8 @@ def _load_sharing_assumptions(advice: Advice) -> Iterator[_Found]:
     blueprint = blueprint_of(advice)
     for name in premises.workloads_with_unspecified_nlb(blueprint):
         yield Affects.METHODS, Premise.NLB, "workload", name
+    for name in premises.farms_without_balancer(blueprint):
+        yield Affects.METHODS, Premise.OUTSIDE_BALANCER, "workload", name
     for name in premises.session_host_pools(blueprint):
         yield Affects.METHODS, Premise.SESSIONS_END, "workload", name
         if not premises.lists_connection_broker(blueprint):

@@ -60,6 +60,7 @@ ups: {en: "A UPS, which is not in the order list, allows an orderly shutdown.", 
 stretched-subnets: {en: "The subnets of the VMs span both locations.", ja: "仮想マシンのサブネットは、両方の建物に延伸する。"}
 nlb: {en: "The load is balanced by NLB, which is deprecated from Windows Server 2025.", ja: "負荷分散には NLB (Windows Server 2025 以降は非推奨) を使用する。"}
 sessions-end: {en: "It is acceptable that sessions on a failed host end and unsaved work is lost.", ja: "障害が発生したホスト上のセッションが終了し、未保存の作業内容が失われることを許容する。"}
+outside-balancer: {en: "Load balancing is provided outside this design.", ja: "負荷分散の仕組みは、別途用意する。"}
 outside-broker: {en: "Users reconnect through an RD Connection Broker, which this design does not include.", ja: "再接続に必要な RD 接続ブローカーは、別途用意する。"}
 free-ports: {en: "There are {switches} existing Ethernet switches, with a total of {ports} free.", ja: "既設のイーサネット スイッチは {switches} 台あり、合計で{ports}の空きがある。"}
 free-ports.one: {en: "The existing Ethernet switch has {ports} free.", ja: "既設のイーサネット スイッチには、{ports}の空きがある。"}

@@ -38,7 +38,7 @@ site-loss.keep-local.note.unnamed: {en: "All backups would be lost with the site
 site-loss.use-existing: {en: "Use an existing off-site backup.", ja: "既設の遠隔地バックアップを使用する。"}
 site-loss.use-existing.note: {en: "It has to hold a full backup of every VM.", ja: "フル バックアップ分の容量が必要である。"}
 site-loss.copy-backup: {en: "Keep a copy off site.", ja: "遠隔地にコピーを保管する。"}
-site-loss.copy-backup.note: {en: "With the copy, the data of {whom} can be restored.", ja: "コピーがあれば{whom}のデータを復元できる。"}
+site-loss.copy-backup.note: {en: "With the copy, {whom} can be restored.", ja: "コピーがあれば{whom}を復元できる。"}
 site-loss.copy-backup.note.partly: {en: "To restore {whom}, the backup first has to include all its data.", ja: "{whom}を復元するには、先に全データをバックアップの対象にする必要がある。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}

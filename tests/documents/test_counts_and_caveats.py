@@ -40,3 +40,11 @@ def test_both_stated_partners_are_in_scope_and_neither_is_added(pair, dr):
     assert "**7" in text.partition("**Scope.**")[2].splitlines()[0]
     assert "the design adds" not in text
     assert ("for W0 at DR" in chapter(text, "Summary")) == bool(dr)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("outage", "is_assumed"), [("1 h", True), ("1 min", False)])
+def test_load_balancing_is_either_designed_or_assumed(outage, is_assumed):
+    farm = "product: web-server, instances: 2, shares_load: yes"
+    text = report(assessed(f"{farm}, tolerated: {{outage: {outage}}}"), "en")
+    assert ("Load balancing is provided outside" in text) == is_assumed

@@ -56,7 +56,7 @@ def test_a_design_that_is_met_has_no_plan():
 def test_a_system_that_stays_down_is_not_promised_a_restore():
     text = page_one("two-layers")
     assert rationale.happens(text, "its site is lost")["Accounts"].way == "stays down"
-    assert "the data of Files can be restored" in text
+    assert "With the copy, Files can be restored" in text
 
 
 def test_each_cause_has_one_row_with_its_final_figure():

@@ -7,8 +7,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
 from facts.design import Entity
+from facts.pairs import SHARES_LOAD
 from facts.question_bank import UNKNOWN
 from knowledge.briefing.grouping import group_by_key
+from knowledge.estate.blueprint.client_access import needs_balancer
 from knowledge.estate.blueprint.listed import lacks_figures_to_size_hosts
 from knowledge.estate.blueprint.model import Blueprint, Machine, Workload
 from knowledge.estate.blueprint.parts import ALTERNATE, PartKind
@@ -123,6 +125,17 @@ def _names_nlb(workload: Entity) -> bool:
         or workload.stated.get("farm.mode", UNKNOWN) != UNKNOWN
         or any(override.decision in ("guest_layer", "pair") for override in workload.overrides)
     )
+
+
+def farms_without_balancer(blueprint: Blueprint) -> list[str]:
+    """Return the stateless workloads that share a load which nothing in the design balances."""
+    return [
+        name
+        for name, own in blueprint.workloads.items()
+        if blueprint.entities[name].answers.get(SHARES_LOAD) == "yes"
+        if len(own.stated_members) > 1 and not own.stateful
+        if own.guest_layer == "nothing" and not needs_balancer(own)
+    ]
 
 
 def session_host_pools(blueprint: Blueprint) -> list[str]:

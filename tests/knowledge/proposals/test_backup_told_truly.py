@@ -144,7 +144,7 @@ def test_the_decision_and_the_chapter_restore_what_the_table_restores():
     fci = {"product": "sql-server", "deployment": "fci", "guest_storage": {"iscsi": "yes"}}
     text = report(assess(estate(Accounts=fci, Files={}, Web={"stateful": "no"})))
     assert "| Files and Web | restore from the off-site backup |" in text
-    assert "the data of Files and Web can be restored" in text
+    assert "With the copy, Files and Web can be restored" in text
     assert "After a disaster, Files and Web would be restored" in text
     assert text.count("Not in the order: backup software and an on-site backup repository.") == 1
 
