@@ -1,11 +1,13 @@
 """Counts agree with the input, and what the order leaves out is said. Model-labelled."""
 
+from pathlib import Path
+
 import pytest
 
 from facts.design_file import parse
-from hyperv_ha_advisor import assess, report
+from hyperv_ha_advisor import assess, load, report
 from knowledge.text.search.plan import plan_rows
-from tests.support.rationale import chapter
+from tests.support.rationale import chapter, rows
 from tests.support.sized_designs import AS_OF
 
 HQ = "{name: HQ, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}"
@@ -48,3 +50,16 @@ def test_load_balancing_is_either_designed_or_assumed(outage, is_assumed):
     farm = "product: web-server, instances: 2, shares_load: yes"
     text = report(assessed(f"{farm}, tolerated: {{outage: {outage}}}"), "en")
     assert ("Load balancing is provided outside" in text) == is_assumed
+
+
+@pytest.mark.sweep
+def test_a_recovery_cluster_beside_an_exchange_host_is_one_cluster_and_runs_vms():
+    text = report(assess(load(Path(__file__).parent / "mail-at-two-sites.yaml"), AS_OF), "en")
+    (host,) = [
+        row
+        for row in rows(text, "Cluster", "VMs")
+        if "Exchange" in row["Cluster"] and "DR" in row["Cluster"]
+    ]
+    assert (host["Hosts"], host["VMs"]) == ("1", "0 + 1 new")
+    assert "clusters on S2D (DR)" not in text
+    assert "DR then uses" not in text
