@@ -10,17 +10,20 @@ import pytest
 from docx.oxml.ns import qn
 
 from documents.chapters import effects
-from documents.chapters.page_one import summary
+from documents.chapters.page_one import requirements, summary
 from documents.handover.word import layout, styles
 from documents.handover.word.document import WordDocument
 from documents.writing.context import Context
 from documents.writing.markdown import join_blocks
+from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.incidents import (
     incidents_outside_main_table,
     only_repeats_host_failure,
     with_shared_rows_told_once,
 )
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.plan.result import recoveries_before_and_after
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Status
 from knowledge.text.briefing.what_happens import incident_heading, standing_label
@@ -49,6 +52,7 @@ def blocks(design, language):
     context = Context(random_advice(*design), language)
     return [
         *filter(None, summary.page_one_blocks(context)),
+        *filter(None, requirements.missed_requirements_table(context)),
         *filter(None, effects.failure_effects_section(context)),
     ]
 
@@ -95,14 +99,17 @@ def marked(texts, language):
 
 
 def check_recoveries(design, found, language):
-    briefing = briefing_of(random_advice(*design))
+    briefing = briefing_of(advice := random_advice(*design))
     blueprint, assessment = briefing.blueprint, briefing.assessment
 
     def status_in(text):
         return marked([text], language)
 
     _, *lines = table_with(found, "briefing.column.failure", 0, language)
-    check_table(briefing, lines, language, status_in)
+    plan, divided = plan_of(advice), None
+    if plan and plan.steps:
+        divided, _ = recoveries_before_and_after(advice, plan)
+    check_table(briefing, lines, language, status_in, divided_by_plan=divided)
     told = {(name, kind.event) for kind in briefing.main_incidents for name in blueprint.workloads}
     _, *lines = table_with(found, "briefing.column.system", 1, language)
     every = incidents_outside_main_table(briefing)
@@ -151,22 +158,26 @@ class TestAgreement:
             for row in miss.rows
         ]
         assert list(dict.fromkeys(shown)) == list(dict.fromkeys(expected))
-        for miss in briefing.misses[:1]:
+        _, *problems = table_with(found, "plan.column.problem", 1, language)
+        assert bool(problems) == bool(decisions_of_plan(random_advice(*design)))
+        # Where there is a plan, its table names the problems.
+        for miss in () if problems else briefing.misses[:1]:
             assert measure_and_event_text(miss.rows[0], language) in opening
             assert subject_names_of_rows(miss.rows, briefing.blueprint, language) in opening
 
 
 @pytest.mark.parametrize("form", ["markdown", "word"])
 @pytest.mark.parametrize(
-    ("key", "position"), [("briefing.column.failure", 0), ("briefing.column.system", 1)]
-)
-@pytest.mark.parametrize(
-    ("true", "false"),
+    ("key", "position", "true", "false"),
     [
-        (r"^\d+ min", "1 s"),
-        (r"^0.*", "0 (7 min)"),
-        (r"^0.*", r"\g<0> – at risk"),
-        ("^automatic", "manual"),
+        ("briefing.column.failure", 0, r"^\d+ min", "1 s"),
+        ("briefing.column.failure", 0, r"^(automatic.*, )\d+ min", r"\g<1>1 s"),
+        ("briefing.column.failure", 0, r"^automatic.* / 0$", r"\g<0> – at risk"),
+        ("briefing.column.failure", 0, "^automatic", "manual"),
+        ("briefing.column.system", 1, r"^\d+ min", "1 s"),
+        ("briefing.column.system", 1, r"^0.*", "0 (7 min)"),
+        ("briefing.column.system", 1, r"^0.*", r"\g<0> – at risk"),
+        ("briefing.column.system", 1, "^automatic", "manual"),
     ],
 )
 def test_one_falsified_cell_is_noticed(form, key, position, true, false):
@@ -184,7 +195,7 @@ def test_one_falsified_cell_is_noticed(form, key, position, true, false):
 
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_three_incidents_fit_the_width_of_a4_without_dividing_a_word(language):
-    table = word(THREE_INCIDENTS, language).tables[0]
+    table = word(THREE_INCIDENTS, language).tables[1]  # after the plan
     widths = [column.width.pt for column in table.columns]
     assert len(widths) == 5
     assert sum(widths) <= 499  # 210 mm less two margins of 17 mm

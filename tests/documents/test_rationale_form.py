@@ -162,7 +162,7 @@ def test_what_stays_behind_is_counted_on_page_one_and_named_in_the_appendix():
 
 def test_ended_support_is_counted_in_machines():
     text = report(estate(), "en")
-    assert "105 VMs" in text.partition("**Scope")[0]
+    assert any("105 VMs" in row["Problem"] for row in rows(text, "Problem"))
     support = {row["Operating system"]: row["Support"] for row in rows(text, "Support")}
     assert support["Windows Server 2012"].startswith("Ended on 10 October 2023")
     assert support["Windows Server 2022"].startswith("Supported")
@@ -296,7 +296,7 @@ def test_machines_that_miss_one_limit_get_one_decision_with_each_cure():
     )
     (missed,) = (row for row in decisions(report(advice, "en")) if "RTO" in row["Subject"])
     assert re.search(r"\bDB\b.*availability group", missed["We recommend"])
-    assert re.search(r"\bDC\b.*several servers that replicate", missed["We recommend"])
+    assert re.search(r"\bDC\b.*several domain controllers", missed["We recommend"])
 
 
 def test_support_that_ends_within_a_year_has_to_be_arranged_for():

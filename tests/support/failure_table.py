@@ -19,9 +19,10 @@ def seconds(text):
     return int(found[1]) * SECONDS.get(found[2], 0) if found else None
 
 
-def check_table(briefing, lines, language, status_in):
+def check_table(briefing, lines, language, status_in, *, divided_by_plan=None):
     """``lines`` have five texts each; ``status_in`` reads the mark of a text."""
-    blueprint, table = briefing.blueprint, briefing.recovery_table
+    blueprint, table = briefing.blueprint, divided_by_plan or briefing.recovery_table
+    check = _check_target_and_present_cells if divided_by_plan else check_cells
     rows = [(section, row) for section in table.sections for row in section.rows]
     shown = {incident: [] for incident in table.incidents}
     for (failure, systems, *cells), (section, row) in zip(lines, rows, strict=True):
@@ -29,7 +30,7 @@ def check_table(briefing, lines, language, status_in):
         own = [effect for effect in effects if effect.workload in row.workloads]
         shown[section.incident] += row.workloads
         _check_names(failure, systems, section, row, blueprint, language)
-        check_cells(cells, own, blueprint, language, status_in)
+        check(cells, own, blueprint, language, status_in)
     for incident, names in shown.items():
         effects = briefing.assessment.effects.effects_of_incident(incident)
         assert sorted(names) == sorted({effect.workload for effect in effects})
@@ -69,6 +70,14 @@ def check_cells(cells, effects, blueprint, language, status_in):
             )
             assert seconds(loss) == (None if copy.falls_behind else copy.age_s)
         return
+    _check_way(way, effects, blueprint, language)
+    for text, measure in ((outage, "outage"), (loss, "loss")):
+        _check_figure_and_limit(text, text.partition("(")[2], effects, measure)
+        rows = [getattr(effect, f"{measure}_row") for effect in effects]
+        assert {row.status if row else Status.MET for row in rows} == {status_in(text)}
+
+
+def _check_way(way, effects, blueprint, language):
     for effect in effects:
         provider = effect.provider and display_name_for_subjects(
             blueprint, [effect.provider], language
@@ -77,15 +86,34 @@ def check_cells(cells, effects, blueprint, language, status_in):
         if provider and effect.way.is_manual:
             expected = phrase("briefing.way-and-wait", language, way=expected, name=provider)
         assert way.lstrip("×!?△ ").startswith(expected)
-    for text, measure in ((outage, "outage"), (loss, "loss")):
-        rows = [getattr(effect, f"{measure}_row") for effect in effects]
-        limits = {row.required for row in rows if row and row.required is not None}
-        assert seconds(text.partition("(")[2]) == min(limits, default=None)
-        assert {row.status if row else Status.MET for row in rows} == {status_in(text)}
-        assert status_in(text) == Status.MET or len(limits) <= 1
-        for effect in effects:
-            span = getattr(effect, measure)
-            if span is None or span[1] == inf or effect.way.stays_down:
-                assert seconds(text) is None
-            else:
-                assert span[1] <= (seconds(text) or 0) <= span[1] * 1.5
+
+
+def _check_figure_and_limit(text, limit, effects, measure):
+    rows = [row for effect in effects if (row := getattr(effect, f"{measure}_row"))]
+    limits = {row.required for row in rows if row.required is not None}
+    assert seconds(limit) == min(limits, default=None)
+    assert all(row.status is Status.MET for row in rows) or len(limits) <= 1
+    for effect in effects:
+        span = getattr(effect, measure)
+        if span is None or span[1] == inf or effect.way.stays_down:
+            assert seconds(text) is None
+        else:
+            assert span[1] <= (seconds(text) or 0) <= span[1] * 1.5
+
+
+def _check_target_and_present_cells(cells, effects, blueprint, language, status_in):
+    """Beside a plan, both targets share one cell, and the way and the figures another."""
+    targets, now, _ = cells
+    figures = re.fullmatch(r"(.*)(?:, |、)(.*?) / (.*)", now)
+    way, *times = figures.groups() if figures else (now, "", "")
+    if way.strip() == phrase("briefing.offsite-restore", language):
+        check_cells([way, *times], effects, blueprint, language, status_in)
+        return
+    _check_way(way, effects, blueprint, language)
+    limits = targets.partition(" / ")[::2]
+    for text, limit, measure in zip(times, limits, ("outage", "loss"), strict=True):
+        _check_figure_and_limit(text, limit, effects, measure)
+    for effect in effects:
+        statuses = {row.status for row in (effect.outage_row, effect.loss_row) if row}
+        gravest_first = (Status.NOT_MET, Status.AT_RISK, Status.UNKNOWN)
+        assert status_in(now) == next((own for own in gravest_first if own in statuses), Status.MET)

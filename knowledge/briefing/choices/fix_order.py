@@ -46,6 +46,7 @@ class _Rank(NamedTuple):
     relaxed_by: float
     missed_unproven_and_ending: tuple[int, int, int]
     drops_specified_protection: bool
+    adds_azure_beside_recovery_site: bool
     loses_protection: bool
     discouraged: int
     departure: Departure
@@ -78,6 +79,8 @@ def _rank_of(fix: Choice) -> _Rank:
         drops_specified_protection=any(
             (at.question, own) in _UNPROTECTED for at, own in fix.changes
         ),
+        adds_azure_beside_recovery_site=any(at.question == "offsite.azure" for at in changed)
+        and any(site.role == "dr" for site in assessment_of(before).blueprint.sites.values()),
         loses_protection=bool(lost_protection(before, after)),
         discouraged=flaws.discouraged,
         departure=_departure_of(fix),

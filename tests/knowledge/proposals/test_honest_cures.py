@@ -27,6 +27,7 @@ from tests.support.cures import (
     remedies_by_decision,
     text_of,
 )
+from tests.support.plans import after_plan
 from tests.support.rationale import chapter
 from tests.support.screen_driver import plain
 
@@ -214,7 +215,7 @@ REPLICA = "wishes: {second_copy: hyper-v-replica, replica_interval: 15-minutes}"
     ids=["memory", "plan of the clusters", "witness", "replica interval"],
 )
 def test_a_cure_at_a_site_in_operation_is_work_still_to_do(site, workload, question, today):
-    after = after_first_cure(advice_on(IN_OPERATION % (site, workload)))
+    after = after_plan(advice_on(IN_OPERATION % (site, workload)).design).advice
     (change,) = briefing_of(after).conditions[0].changes
     assert change.key.question == question
     assert str(today) in str(change.today)
@@ -410,17 +411,19 @@ BACK = (
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    "replacements",
-    [[], [BACK], [BACK, ("{iscsi: yes},", "{iscsi: yes}, volume_gb: 4400,")]],
+    ("replacements", "short_sites"),
+    [([], 1), ([BACK], 1), ([BACK, ("{iscsi: yes},", "{iscsi: yes}, volume_gb: 4400,")], 2)],
     ids=["one way", "both ways", "both short"],
 )
-def test_a_replica_site_that_is_short_of_disk_gives_one_decision(replacements):
+def test_a_replica_site_that_is_short_of_disk_gives_one_decision(replacements, short_sites):
     advice = advice_on(text_of("replica-site-short-of-disk", *replacements))
-    (remedies,) = remedies_by_decision(advice)
-    assert {point.question for point, _ in remedies[0].cure.changes} == {"volume_gb"}
+    assert [
+        {point.question for point, _ in remedies[0].cure.changes}
+        for remedies in remedies_by_decision(advice)
+    ] == [{"volume_gb"}] * short_sites
     times = [row for row in site_rows(advice, "Apps") if row.measure in (Measure.RTO, Measure.RPO)]
     assert [row.reason for row in times] == ["no-room-at-target"] * 2
-    assert assessment_of(after_first_cure(advice)).status is Status.MET
+    assert after_plan(advice.design).assessment.status is Status.MET
 
 
 def test_a_replica_site_with_enough_disk_is_plainly_met():
@@ -431,10 +434,12 @@ def test_a_replica_site_with_enough_disk_is_plainly_met():
 
 
 @pytest.mark.sweep
-def test_a_slow_line_gives_one_decision_although_one_system_needs_more_than_the_line():
+def test_a_slow_line_is_one_step_and_the_system_that_needs_more_than_the_line_another():
     advice = advice_on(text_of("hospital-with-slow-line"))
-    assert len(remedies_by_decision(advice)) == 1
-    assert "Enterprise" in customer_decision_texts(advice, "en")[0].recommendation
+    assert len(remedies_by_decision(advice)) == 2
+    line, system = customer_decision_texts(advice, "en")[:2]
+    assert "Mbps" in line.recommendation
+    assert "Enterprise" in system.recommendation
 
 
 @pytest.mark.sweep

@@ -176,7 +176,8 @@ def test_the_button_of_a_refusal_leads_to_the_method(case):
 def test_a_later_release_is_named_by_the_first_that_would_do():
     methods = table(alone("host_release: 2012, host_count: 2, shared_storage: {iscsi: yes}"))
     (way,) = remedy_for_method(methods, methods.method_row(SITE, "storage-replica")).ways
-    assert way.since == "2016"
+    # No new site gets 2016, whose support ends, and 2016 replicates with no later release.
+    assert way.since == "2019"
 
 
 def test_a_ban_by_the_vendor_points_to_a_method_that_works():

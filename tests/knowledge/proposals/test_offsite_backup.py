@@ -161,7 +161,12 @@ def test_links_and_storage_that_were_signed_in_1_7_stay_ordered(stem):
     design = released(f"signed-{stem}")
     result = assess(design)
     assert dict(results_as_signature(result.advice).ordered) == dict(design.signed[-1].ordered)
-    assert result.assessment.status == dict(design.signed[-1].assessed)["overall"]
+    if stem == "log-shipping":
+        # Each host has half of 7 TB, 3,259 GB, and its VM may take (2,000 + 32 + 600) / 0.8.
+        [short] = [row for row in result.assessment.rows if row.status == "at-risk"]
+        assert (short.reason, dict(short.values)["per_host"]) == ("disk-in-pieces", 3290)
+    else:
+        assert result.assessment.status == dict(design.signed[-1].assessed)["overall"]
 
 
 @pytest.mark.sweep

@@ -65,11 +65,11 @@ def test_a_copied_file_server_gets_a_guest_cluster_and_keeps_its_replica(other):
     assert (questions(cure), misses(after)) == ([], [])
     text, methods = cure_or_hint_text(advice, missed_rto(advice), "en"), table(advice)
     assert ("a host cluster at DR" in text) is (other != SAN)
-    assert (
-        method_way_out_or_alternative_text(methods, methods.method_row(HOST, "host-cluster"), "en")
-        == text
-    )
-    assert text.partition(". ")[0] in report(advice, "en")
+    row = methods.method_row(HOST, "host-cluster")
+    way_out = method_way_out_or_alternative_text(methods, row, "en")
+    assert "guest cluster" in way_out
+    assert ("The hosts at DR form a cluster" in way_out) is (other != SAN)
+    assert way_out.partition(". ")[0] in report(advice, "en")
 
 
 @each("count", [2, 21])
