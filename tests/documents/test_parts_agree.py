@@ -146,7 +146,7 @@ def test_both_ends_of_a_planned_extension_have_one_unit(planned, step):
 def test_a_fix_extends_an_array_by_whole_terabytes():
     site = EXISTING | {"host_cores": 16, "host_memory": 256, "volume_gb": "2 TB"}
     advice = advice_on({"name": "Apps", "disk_gb": 3000}, site=site, has_recovery_site=False)
-    assert re.search(r"Disk space at Kobe: .* GB \(\d+ TB\)", report(advice, "en"))
+    assert re.search(r"Disk space at Kobe: 2 → \d+ TB", report(advice, "en"))
 
 
 @pytest.mark.sweep

@@ -39,9 +39,10 @@ def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use
     row = next(row for row in rows(text, "Resource") if row["Resource"] == "Memory")
     assert [*row.values()][2:] == ["296 GB", f"{left} GB (one host down)", f"{use} %"]
     assert (("A host fails", "Memory 296 GB") in missed(text)) == (memory == 64)
-    # 13 machines on the fullest of three hosts take 104 GB, which is to be at most 94 %
+    # 13 machines on the fullest of three hosts take 104 GB, which is to be at most 94 %;
+    # the next size that is sold, 128 GB, leaves 112
     advice = " ".join(row["We recommend"] for row in decisions(text))
-    assert ("at Main 111 GB" in advice) == (memory == 64)
+    assert ("at Main: 64 → 112 GB" in advice) == (memory == 64)
 
 
 @pytest.mark.sweep

@@ -129,7 +129,7 @@ def test_a_witness_is_offered_before_a_third_host():
     )
     first = decisions(report(advice, "en"))[0]
     assert "share" in first["We recommend"]
-    assert "hosts" in first["Alternative"]
+    assert "Hosts at S: 2 → 3" in first["Alternative"]
 
 
 @pytest.mark.parametrize(("language", "rest"), [("en", "in doubt: 2"), ("ja", "要件が 2 件")])
@@ -160,9 +160,11 @@ def test_equal_results_share_a_row_with_the_strictest_limit_and_a_miss_keeps_its
     advice = advised(CLUSTER + "".join(line % (number, number) for number in (1, *range(10, 35))))
     limits = happens(report(advice, "en"), "a host fails")
     assert {whom: outcome.outage for whom, outcome in limits.items()} == {
-        "W1": "6 min (1 min) – not met",
+        "W1": "6 min (1 min)",
         "The other 25 VMs": "6 min (10 min)",
     }
+    present = rows(report(advice, "en"), "Now")
+    assert [row["Systems"] for row in present if row["Now"].endswith("not met")] == ["W1"]
     own = {
         row["Targets of"]: row["If a host fails"]
         for row in rows(report(advice, "en"), "Targets of")
