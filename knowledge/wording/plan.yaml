@@ -16,7 +16,7 @@ note: {en: "Figures are the worst-case downtime / data loss. Their targets are t
 new-target: {en: "(new target: {what})", ja: "(変更後の目標: {what})"}
 net-order: {en: "Together they change it as follows: {order}.", ja: "すべて実施した場合の調達品の増減: {order}。"}
 remains: {en: "This remains after the changes above.", ja: "上記の対策後も、次の問題が残る。"}
-takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を補う。"}
+takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を追加する。"}
 not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
 needs.one: {en: "With change {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}

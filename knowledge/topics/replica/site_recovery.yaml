@@ -76,7 +76,7 @@
   certainty: judgement
   reasoning:
     en: A replica would be unsupported and serve no VM there. Clients outside Azure still need a DHCP server.
-    ja: レプリカはサポート対象外であり、Azure 上の仮想マシンにも使われない。Azure 以外のクライアントには、引き続き DHCP サーバーが必要である。
+    ja: レプリカはサポート対象外であり、Azure 上の仮想マシンでも使用しない。Azure 以外のクライアントには、引き続き DHCP サーバーが必要である。
   checked: 2027-01-02
 
 - id: leases-are-no-business-data
