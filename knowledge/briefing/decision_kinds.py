@@ -172,6 +172,11 @@ class Fault(Decision):
         return [row for remedy in self.remedies if not remedy.cured_along for row in remedy.rows]
 
     @property
+    def cannot_be_judged(self) -> bool:
+        """Whether there are rows, and the result of each is unknown."""
+        return bool(self.rows) and not any(row.status.is_known for row in self.rows)
+
+    @property
     def has_recommended_fix(self) -> bool:
         """Whether a fix was found that presumes no fact."""
         return bool(self.fixes) and not self.best_fix.presumes

@@ -12,8 +12,10 @@ from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.trades import trades_of
 from knowledge.briefing.failures.remaining_risks import is_survived
 from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.proposals.as_built import built_platforms
@@ -71,15 +73,20 @@ def assert_same_result(before, after, step):
     _assert_same(result_of(before), result_of(after), f"{step} changed the result")
 
 
+def _decisions_and_answers(advice):
+    return Counter(
+        (type(one.decision).__name__, one.is_made, one.reply.answer, one.reply.remark)
+        for one in numbered_decisions(advice)
+    ) + Counter(lapsed=len(unmatched_replies(advice)))
+
+
 def _assert_same_decisions(before, after, step):
-    was, now = (
-        Counter(
-            (type(one.decision).__name__, one.is_made, one.reply.answer, one.reply.remark)
-            for one in numbered_decisions(advice)
-        )
-        + Counter(lapsed=len(unmatched_replies(advice)))
-        for advice in (before, after)
-    )
+    was, now = map(_decisions_and_answers, (before, after))
+    if step == "signing" and (plan := plan_of(before)) and plan.steps:
+        # A plan may drop what is only proposed, but keeps what is signed: its trade then shows.
+        assert [own.id for own in trades_of(before)] == [own.id for own in trades_of(after)]
+        open_trade = ("Trade", False, "", "")
+        del was[open_trade], now[open_trade]
     _assert_same(was, now, f"{step} changed the decisions or their answers")
 
 

@@ -2,6 +2,7 @@
 
 import random
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
@@ -33,6 +34,7 @@ from tests.jobs.step_checks import (
     assert_way_back,
     fresh_advice,
 )
+from tests.support.plans import faulty
 from tests.support.screen_driver import EXAMPLES
 
 PROPOSED_SINCE_1_7 = {
@@ -98,15 +100,23 @@ def test_a_second_signature_changes_only_the_approval():
 
 
 @pytest.mark.sweep
-def test_a_fix_that_joins_two_sites_outlasts_signing_and_can_be_chosen_back():
-    unsigned = stored_design("signed-then-joined")
+@pytest.mark.parametrize(
+    ("replacements", "sites"),
+    [
+        ([], 2),
+        ([("outage: 0", "outage: 10 min"), ("replica_mbps: 100", "round_trip: up-to-1")], 1),
+    ],
+    ids=["relaxed", "joined"],
+)
+def test_a_fix_for_two_sites_outlasts_signing_and_can_be_chosen_back(replacements, sites):
+    unsigned = faulty(Path(__file__).parent / "designs" / "signed-then-joined", *replacements)
     before = fresh_advice(unsigned)
     design = approved(before, "1.0", before.as_of)
     after = fresh_advice(design, before)
     assert_only_signed(unsigned, design, (before, after))
     refusal = numbered_decisions(after)[0]
     fix = options_of(after, refusal)[0]
-    assert len(design_with_choice(after, refusal, fix).sites) == 1
+    assert len(design_with_choice(after, refusal, fix).sites) == sites
     assert_way_back(after, refusal, fix)
 
 

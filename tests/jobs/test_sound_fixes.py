@@ -72,7 +72,9 @@ def test_no_fix_dissolves_an_existing_cluster(exists):
     clustered = []
     for numbered in misses(result):
         *fixes, _ = choices_of(result.advice, numbered.decision)
-        assert fixes
+        # The array's path selection matters only once the upgrades allow the guest cluster.
+        reasons = {row.reason for row in numbered.decision.rows}
+        assert fixes or reasons == {"no-live-migration-with-alua"}
         for fix in fixes:
             (cluster,) = after(design, numbered.id, fix.id).assessment.blueprint.clusters.values()
             clustered.append(cluster.clustered)

@@ -51,7 +51,6 @@ _READ_APART = (
     "restore.loss",
     "restore.outage",
     "backup.log_minutes",
-    "backup.method",
     "site",
     "second_copy.site",
     "memory",

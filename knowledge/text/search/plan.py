@@ -97,7 +97,7 @@ def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> I
         yield phrase("deciding.postponed", language)
     elif fault.rows and all(row.only_lacks_answers for row in fault.rows):
         yield phrase("plan.enter", language)
-    elif fault.rows and not (fault.fixes or any(row.status.is_known for row in fault.rows)):
+    elif fault.cannot_be_judged and not fault.fixes:
         yield hints_text(advice, fault, language)
     else:
         yield phrase("plan.no-fix", language)

@@ -205,5 +205,5 @@ def test_a_link_that_is_still_too_slow_keeps_its_id(mbps, system, site, id_of_1_
 @pytest.mark.sweep
 def test_a_raised_link_is_not_told_as_added_bandwidth():
     text = report(assess(estate(200, REPLICATED)))
-    assert "WAN link upgrade to 300 Mbps" in text
+    assert "200 → 300 Mbps" in text
     assert "+300 Mbps" not in text
