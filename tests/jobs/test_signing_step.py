@@ -104,7 +104,7 @@ def test_a_second_signature_changes_only_the_approval():
     ("replacements", "sites"),
     [
         ([], 2),
-        ([("outage: 0", "outage: 10 min"), ("replica_mbps: 100", "round_trip: up-to-1")], 1),
+        ([("outage: 0", "outage: 10 min"), ("replica_mbps: 100", "round_trip: up-to-5")], 1),
     ],
     ids=["relaxed", "joined"],
 )
