@@ -46,10 +46,6 @@ def cluster_division_table(context: Context) -> Iterator[str]:
             for vm in workload.stated_machines
             if vm.cluster in names
         ]
-        running = sum(
-            vm.cluster in names and vm.certain and not vm.is_replica
-            for vm in context.blueprint.machines_at(alike[0].site)
-        )
         sources = _inventory_cluster_names(context, machines)
         texts = [_reason_for_separate_cluster(context, alike[0], sources)]
         if len(alike) > 1 and not _is_cluster_division_stated(context, alike[0]):
@@ -63,9 +59,7 @@ def cluster_division_table(context: Context) -> Iterator[str]:
                     context.cluster_display_name(cluster.name) for cluster in alike
                 ),
                 f"{sum(cluster.hosts or 0 for cluster in alike):,}",
-                context.text("scope.division.added", stated=f"{len(machines):,}", n=added)
-                if (added := running - len(machines)) > 0
-                else f"{len(machines):,}",
+                _vm_count_cell(context, alike[0].site, names, stated=len(machines)),
                 context.join_sentences(texts),
             ]
         )
@@ -75,6 +69,16 @@ def cluster_division_table(context: Context) -> Iterator[str]:
         yield from context.table_with_caption(
             context.text("scope.division"), head, rows, numeric=(1, 2)
         )
+
+
+def _vm_count_cell(context: Context, site: str, clusters: set[str], *, stated: int) -> str:
+    running = sum(
+        vm.cluster in clusters and vm.certain and not vm.is_replica
+        for vm in context.blueprint.machines_at(site)
+    )
+    if running > stated:
+        return context.text("scope.division.added", stated=f"{stated:,}", n=running - stated)
+    return f"{stated:,}"
 
 
 def _inventory_cluster_names(context: Context, machines: list[Machine]) -> list[str]:

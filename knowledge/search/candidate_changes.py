@@ -334,17 +334,9 @@ def _changes_to_workload_protection(
     blueprint: Blueprint, workload: Workload, row: Row
 ) -> Iterator[Changes]:
     """Yield the changes to a workload's protection that may meet a missed requirement."""
-    name, group, copy = workload.name, workload.group, workload.copy
-    if row.measure is Measure.RPO and row.achieved and workload.product == CONTROLLER:
-        yield workload_change(name, CHANGE_NOTIFICATION, "yes")
-    if row.measure is Measure.RPO and copy and copy.kind == HYPER_V_REPLICA:
-        if (copy.interval_s or 0) > 5 * _MINUTE_S:
-            yield workload_change(name, "wishes.replica_interval", "5-minutes")
-        yield workload_change(name, "wishes.replica_interval", "30-seconds")
-    if row.measure is Measure.RPO and row.required and copy and copy.kind_entry.interval_question:
-        yield workload_change(name, copy.kind_entry.interval_question, max(1, row.required // 2))
+    name, group = workload.name, workload.group
     if row.measure is Measure.RPO:
-        yield from _changes_for_faster_log_shipping(workload, row)
+        yield from _changes_for_more_frequent_copies(workload, row)
     if group and group.votes and any(step.cause is Cause.QUORUM_IS_LOST for step in row.chain):
         witness = "third-place" if row.event is Event.SITE else "file-share"
         yield from _changes_for_more_guest_votes(workload, witness, members=group.members)
@@ -358,6 +350,19 @@ def _changes_to_workload_protection(
         yield workload_change(name, "survive.maintenance", "yes")
     yield from _changes_for_redundant_vms(workload, row)
     yield from _changes_to_higher_sql_edition(workload, row)
+
+
+def _changes_for_more_frequent_copies(workload: Workload, row: Row) -> Iterator[Changes]:
+    name, copy = workload.name, workload.copy
+    if row.achieved and workload.product == CONTROLLER:
+        yield workload_change(name, CHANGE_NOTIFICATION, "yes")
+    if copy and copy.kind == HYPER_V_REPLICA:
+        if (copy.interval_s or 0) > 5 * _MINUTE_S:
+            yield workload_change(name, "wishes.replica_interval", "5-minutes")
+        yield workload_change(name, "wishes.replica_interval", "30-seconds")
+    if row.required and copy and copy.kind_entry.interval_question:
+        yield workload_change(name, copy.kind_entry.interval_question, max(1, row.required // 2))
+    yield from _changes_for_faster_log_shipping(workload, row)
 
 
 def _changes_to_higher_sql_edition(workload: Workload, row: Row) -> Iterator[Changes]:

@@ -52,11 +52,7 @@ def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
     if row.measure not in _LIMITS or row.event not in OFFERED:
         return []
     table = method_table(advice, row.workload, TRIAL_SITE)
-    targets = [
-        own
-        for own in assessment_of(advice).rows
-        if (own.workload, own.event) == (row.workload, row.event) and own.measure in _LIMITS
-    ]
+    targets = _rto_and_rpo_rows_of_same_event(advice, row)
     found = []
     for method in (table.row_on_own_merits(row.event, own) for own in OFFERED[row.event]):
         if method.workload is None or method.remote_first:
@@ -79,6 +75,14 @@ def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
             own.method.change_effort,
         ),
     )
+
+
+def _rto_and_rpo_rows_of_same_event(advice: Advice, row: Row) -> list[Row]:
+    return [
+        own
+        for own in assessment_of(advice).rows
+        if (own.workload, own.event) == (row.workload, row.event) and own.measure in _LIMITS
+    ]
 
 
 def _limits_met_by(method: Method) -> Iterator[tuple[Measure, int]]:

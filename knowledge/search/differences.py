@@ -61,13 +61,8 @@ class Difference:
             was, now = (own.get((kind, (entity.name,))) for own in (earlier, later))
             if not (isinstance(was, Entity) and isinstance(now, Entity)) or was == now:
                 return entity
-            return replace(
-                _with_answers(entity, by_owner.get((kind, entity.name), {})),
-                adopted=_merged(entity.adopted, was.adopted, now.adopted),
-                assumed=_merged(entity.assumed, was.assumed, now.assumed),
-                overrides=entity.overrides if was.overrides == now.overrides else now.overrides,
-                machines=entity.machines if was.machines == now.machines else now.machines,
-            )
+            answered = _with_answers(entity, by_owner.get((kind, entity.name), {}))
+            return _with_changes_besides_answers(answered, was, now)
 
         result = replace(
             design,
@@ -196,4 +191,14 @@ def _with_site_named(design: Design, old: str, new: str) -> Design:
         ),
         workloads=tuple(map(referring_to_new_name, design.workloads)),
         own_words=design.own_words.with_reply(PENDING, replace(pending, held=tuple(held))),
+    )
+
+
+def _with_changes_besides_answers(entity: Entity, was: Entity, now: Entity) -> Entity:
+    return replace(
+        entity,
+        adopted=_merged(entity.adopted, was.adopted, now.adopted),
+        assumed=_merged(entity.assumed, was.assumed, now.assumed),
+        overrides=entity.overrides if was.overrides == now.overrides else now.overrides,
+        machines=entity.machines if was.machines == now.machines else now.machines,
     )

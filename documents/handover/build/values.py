@@ -251,7 +251,8 @@ class ClusterValues(ClusterScope):
         if not runs_storage_replica(self.blueprint, self.cluster):
             return []
         least = figure("storage-replica-needs-ports-and-matching-disks", "log_gb")
-        return [least] * (self.scripted_volume_count or 1)
+        data_volumes = self.scripted_volume_count or 1
+        return [least] * data_volumes
 
     @property
     def _max_volume_gb(self) -> int:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from facts.sections.own_words import OwnWords
@@ -41,13 +42,7 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
             trial.design, decided_answers(replace(trial.design, own_words=new_holds, signed=()))
         )
 
-    fixes = (
-        fix.tried.after
-        for decision in (known_customer_decisions(advice) if holds_more else ())
-        if isinstance(decision, Refused | Missed)
-        for fix in decision.fixes or ()
-        if fix.tried
-    )
+    fixes = _advice_after_each_known_fix(advice) if holds_more else ()
     if not all(map(is_valid, (advice, *fixes))):
         return None
     heir, assessment = with_inherited_results(advice, words, is_valid), assessment_of(advice)
@@ -55,3 +50,9 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
         [*asked_conditions(own, assessment.rows, assessment.unchecked)] for own in (advice, heir)
     )
     return heir if was == now else None
+
+
+def _advice_after_each_known_fix(advice: Advice) -> Iterator[Advice]:
+    for decision in known_customer_decisions(advice):
+        if isinstance(decision, Refused | Missed):
+            yield from (fix.tried.after for fix in decision.fixes or () if fix.tried)

@@ -38,6 +38,11 @@ def problems_raised(advice: Advice, decision: Refused | Missed) -> frozenset[Has
     return frozenset((*map(problem_key, decision.rows_to_cure), *obstacles))
 
 
+def problems_covered(advice: Advice, decision: Refused | Missed) -> frozenset[Hashable]:
+    """Return all problems that a decision stands for, with those that only follow from others."""
+    return problems_raised(advice, decision).union(map(problem_key, decision.rows))
+
+
 def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None:
     """Return the advice after some tried fixes; None if one lacks what another would have added."""
     start = stated_design(advice)

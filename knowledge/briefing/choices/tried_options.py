@@ -32,6 +32,11 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
         if any(later[own.id].is_recommended for own in choices if own.id in later):
             return [_advised_like(own, later.get(own.id, Choice(own.id))) for own in choices]
         return choices
+    return _with_requirements_put_first(advice, choices)
+
+
+def _with_requirements_put_first(advice: Advice, choices: list[Choice]) -> list[Choice]:
+    """Move the recommendation to an option that meets what the usual one misses, if any does."""
     usual = next((choice for choice in choices if choice.is_recommended), None)
     if usual is None or not is_small_design(advice):
         return choices

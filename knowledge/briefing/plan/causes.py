@@ -93,8 +93,7 @@ def _remedies_by_cause(
 
     def cause_of(row: Row) -> Hashable:
         if not row.workload:
-            place = row.link or (row.cluster and blueprint.clusters[row.cluster].site)
-            return place, row.measure, (row.status.is_known and is_shortage(row)) or row.reason
+            return _cause_key_of_site_or_link(blueprint, row)
         if row.measure not in TIMES or row.event is Event.CORRUPTION or not row.status.is_known:
             return row.event, row.measure, row.reason
         workload = blueprint.workloads[row.workload]
@@ -109,6 +108,14 @@ def _remedies_by_cause(
     )
     for own in group_by_key(remedies).values():
         yield sorted(own, key=lambda remedy: remedy.cured_along)
+
+
+def _cause_key_of_site_or_link(blueprint: Blueprint, row: Row) -> Hashable:
+    """Return one key for all shortages of a resource at a place, and one for each other reason."""
+    place = row.link or (row.cluster and blueprint.clusters[row.cluster].site)
+    if row.status.is_known and is_shortage(row):
+        return place, row.measure
+    return place, row.measure, row.reason
 
 
 def _shortage_behind(blueprint: Blueprint, row: Row, shortages: Sequence[Row]) -> Row | None:
@@ -129,14 +136,7 @@ def _place_in_plan(
     blueprint: Blueprint, places: Mapping[Who, int], cause: Refused | Missed
 ) -> tuple[int, ...]:
     """Order by stage and event. Providers come before their dependants, and names never count."""
-    rows = cause.rows_to_cure
-    if isinstance(cause, Refused) and not cause.is_for_missed_target:
-        stage = _Stage.BLOCKED_SITE if cause.sites else _Stage.BLOCKED_SYSTEM
-        rows = []
-    elif rows and rows[0].measure is Measure.SUPPORT and rows[0].reason not in LACK_OF_PORTS:
-        stage = _Stage.BLOCKED_SYSTEM if rows[0].workload else _Stage.BLOCKED_SITE
-    else:
-        stage = _Stage.SHORTAGE if rows and not rows[0].workload else _Stage.METHOD
+    stage, rows = _stage_and_rows_to_order_by(cause)
     names = [name for name in cause.workloads if name in blueprint.workloads]
     subjects = [("site", name) for name in cause.sites] or [("workload", name) for name in names]
     return (
@@ -149,6 +149,16 @@ def _place_in_plan(
         0 if cause.sites else -sum(len(blueprint.workloads[name].machines) for name in names),
         min((places.get(who, 0) for who in subjects), default=0),
     )
+
+
+def _stage_and_rows_to_order_by(cause: Refused | Missed) -> tuple[_Stage, list[Row]]:
+    if isinstance(cause, Refused) and not cause.is_for_missed_target:
+        return _Stage.BLOCKED_SITE if cause.sites else _Stage.BLOCKED_SYSTEM, []
+    if not (rows := cause.rows_to_cure):
+        return _Stage.METHOD, []
+    if rows[0].measure is Measure.SUPPORT and rows[0].reason not in LACK_OF_PORTS:
+        return _Stage.BLOCKED_SYSTEM if rows[0].workload else _Stage.BLOCKED_SITE, rows
+    return _Stage.METHOD if rows[0].workload else _Stage.SHORTAGE, rows
 
 
 def with_remedies(
@@ -226,6 +236,31 @@ def missed_requirements_key(cause: Refused | Missed) -> Hashable:
 def missed_decision(advice: Advice, remedies: Sequence[Remedy]) -> Missed:
     """Return the decision on some missed rows."""
     rows = [row for remedy in remedies for row in remedy.rows]
+    # A step of the plan may have added the cluster or the workload of a row.
+    clusters, workloads = blueprint_of(advice).clusters, blueprint_of(advice).workloads
+    rows = [
+        row
+        for row in rows
+        if row.cluster in ("", *clusters) and (not row.workload or row.workload in workloads)
+    ]
+    sites = (clusters[row.cluster].site for row in rows if row.cluster and not row.workload)
+    findings = risk_kinds_restated_by_rows(advice, rows)
+    risks = (risk for risk in risks_of(advice) if risk.kind in findings)
+    return Missed(
+        remedies=tuple(remedies),
+        named=_remedies_to_mention(remedies),
+        topic="missed",
+        facts=tuple(_facts_of_missed_rows(remedies)),
+        sites=tuple(dict.fromkeys(sites)),
+        workloads=tuple(dict.fromkeys(row.workload for row in rows if row.workload)),
+        findings=findings,
+        fault=next(risks)
+        if len(findings) == 1 and all(map(is_explained_only_by_reason, rows))
+        else None,
+    )
+
+
+def _remedies_to_mention(remedies: Sequence[Remedy]) -> tuple[Remedy, ...]:
     causes = [remedy for remedy in remedies if not remedy.cured_along]
     short_in_normal_operation = {
         (row.cluster, row.measure)
@@ -240,28 +275,7 @@ def missed_decision(advice: Advice, remedies: Sequence[Remedy]) -> Missed:
             and (row.cluster, row.measure) in short_in_normal_operation
         )
 
-    # A step of the plan may have added the cluster or the workload of a row.
-    clusters, workloads = blueprint_of(advice).clusters, blueprint_of(advice).workloads
-    rows = [
-        row
-        for row in rows
-        if row.cluster in ("", *clusters) and (not row.workload or row.workload in workloads)
-    ]
-    sites = (clusters[row.cluster].site for row in rows if row.cluster and not row.workload)
-    findings = risk_kinds_restated_by_rows(advice, rows)
-    risks = (risk for risk in risks_of(advice) if risk.kind in findings)
-    return Missed(
-        remedies=tuple(remedies),
-        named=tuple(own for own in causes if not follows_from_normal_shortage(own.rows[0])),
-        topic="missed",
-        facts=tuple(_facts_of_missed_rows(remedies)),
-        sites=tuple(dict.fromkeys(sites)),
-        workloads=tuple(dict.fromkeys(row.workload for row in rows if row.workload)),
-        findings=findings,
-        fault=next(risks)
-        if len(findings) == 1 and all(map(is_explained_only_by_reason, rows))
-        else None,
-    )
+    return tuple(own for own in causes if not follows_from_normal_shortage(own.rows[0]))
 
 
 def _facts_of_missed_rows(remedies: Sequence[Remedy]) -> list[object]:

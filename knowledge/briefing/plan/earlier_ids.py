@@ -79,12 +79,16 @@ def decision_behind_id(
             blueprint=blueprint_of(advice),
         )
         if covered := set(found or ()):
-            parts = (tuple(row for row in rows if row in covered) for rows in groups)
-            remedies = [Remedy(rows, None) for rows in parts if rows]
+            remedies = _remedies_for_covered_rows(groups, covered)
             if refusal is None:
                 return missed_decision(advice, remedies)
             return with_remedies(advice, refusal, [*refusal.remedies, *remedies])
     return None
+
+
+def _remedies_for_covered_rows(groups: Iterable[Sequence[Row]], covered: set[Row]) -> list[Remedy]:
+    parts = (tuple(row for row in rows if row in covered) for rows in groups)
+    return [Remedy(rows, None) for rows in parts if rows]
 
 
 def rows_behind_id(

@@ -9,7 +9,10 @@ from facts.sections.own_words import DECLINED, OwnWords, topic_of_id
 from facts.sections.signatures import words_of_key
 from facts.versions.recorded_choices import design_agrees_with
 from knowledge.advice import Advice
-from knowledge.briefing.choices.needed_steps import advice_after_fixes, problem_key, problems_raised
+from knowledge.briefing.choices.needed_steps import (
+    advice_after_fixes,
+    problems_covered,
+)
 from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Missed, Refused
 from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
@@ -86,14 +89,11 @@ def _stored_ids_without_a_fix(advice: Advice) -> set[str]:
 def _ids_standing_for(advice: Advice, earlier_id: str, plan: Plan) -> tuple[str, ...]:
     if (earlier := decision_behind_id(advice, earlier_id, plan.decisions)) is None:
         return ()
-    problems = problems_raised(advice, earlier).union(map(problem_key, earlier.rows))
+    problems = problems_covered(advice, earlier)
     return tuple(
         decision.id
         for decision in plan.decisions
-        if any(
-            problems & problems_raised(advice, own).union(map(problem_key, own.rows))
-            for own in (decision, *decision.settles)
-        )
+        if any(problems & problems_covered(advice, own) for own in (decision, *decision.settles))
     )
 
 

@@ -7,7 +7,10 @@ from dataclasses import replace
 
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.needed_steps import problem_key, problems_of, problems_raised
+from knowledge.briefing.choices.needed_steps import (
+    problems_covered,
+    problems_of,
+)
 from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.outcomes.table import Section, Table, TableRow, rows_grouped_by_result
 from knowledge.briefing.plan.model import Plan
@@ -55,7 +58,7 @@ def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:
         problem
         for decision in plan.accepted
         for own in (decision, *decision.settles)
-        for problem in (*problems_raised(advice, own), *map(problem_key, own.rows))
+        for problem in problems_covered(advice, own)
     }
     left, rows = problems_of(plan.after), briefing_of(plan.after).assessment.rows
     return bool(left) and left <= accepted and all(row.status.is_known for row in rows)

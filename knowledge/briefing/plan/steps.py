@@ -9,8 +9,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.fixes import offered_fixes, tried_fix
 from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
-    problem_key,
-    problems_raised,
+    problems_covered,
     settles_as_tried,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
@@ -79,8 +78,8 @@ class StepSearch:
         affordable = next(filter(self._is_affordable, causes), None)
         return affordable and self._with_fixes(affordable)
 
-    def _problems_of(self, cause: Refused | Missed) -> set[Hashable]:
-        return {*problems_raised(self.state, cause), *map(problem_key, cause.rows)}
+    def _problems_of(self, cause: Refused | Missed) -> frozenset[Hashable]:
+        return problems_covered(self.state, cause)
 
     def _cost_of(self, cause: Refused | Missed) -> int:
         workloads = len(self._advice.design.workloads)
@@ -133,8 +132,11 @@ class StepSearch:
                 break
             alike.append(cause)
             after = cause.best_fix.trial.after
-        if len(alike) == 1:
-            return first
+        return first if len(alike) == 1 else self._one_cause_for_all(alike)
+
+    def _one_cause_for_all(self, alike: Sequence[Refused | Missed]) -> Refused | Missed:
+        """Join causes whose fixes were found one after the other."""
+        first, after = alike[0], alike[-1].best_fix.trial.after
         whole = with_remedies(
             self.state, first, [remedy for own in alike for remedy in own.remedies]
         )

@@ -192,11 +192,7 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         ),
         bad_dependencies=tuple(faults),
         discouraged_wishes=discouraged,
-        our_discouraged_wishes=tuple(
-            (name, topic, option)
-            for name, topic, option in discouraged
-            if advice.is_ours(DECISIONS[topic].subject, name, DECISIONS[topic].wish)
-        ),
+        our_discouraged_wishes=_wishes_that_we_proposed(advice, discouraged),
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
         signed_link_mbps={
@@ -205,6 +201,16 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         signed_switch_ports=switch_ports_in_earlier_order(design),
         planned=planned_changes(design, order),
         guests_out_of_support=_workloads_with_guests_out_of_support(advice),
+    )
+
+
+def _wishes_that_we_proposed(
+    advice: Advice, wishes: Iterable[tuple[str, str, str]]
+) -> tuple[tuple[str, str, str], ...]:
+    return tuple(
+        (name, topic, option)
+        for name, topic, option in wishes
+        if advice.is_ours(DECISIONS[topic].subject, name, DECISIONS[topic].wish)
     )
 
 

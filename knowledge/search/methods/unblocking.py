@@ -217,14 +217,9 @@ def _limit_that_makes_method_viable(table: MethodTable, row: Method) -> int | No
 def _find_ways_out(table: MethodTable, row: Method) -> Iterator[WayOut]:
     def try_changes(*changes: Change) -> WayOut | None:
         after = table.row_after_changes(row, changes)
-        if not after.can_replace_chosen:
+        if not after.can_replace_chosen or _presumes_trait_of_application(table, row, after):
             return None
-        # A trial takes the application to suit the method, and the change would get the credit.
-        presumed = facts_presumed(table.trial_base_advice, after.advice)
-        is_invented = row.id != "guest-cluster" and any(
-            at.entity == "workload" for at, _ in presumed
-        )
-        return None if is_invented else WayOut(changes, after)
+        return WayOut(changes, after)
 
     if BY_EDITION in row.vendor_support.conditions:
         standard = (Point("workload", (table.name,), "sql_edition"), "standard")
@@ -259,6 +254,12 @@ def _find_ways_out(table: MethodTable, row: Method) -> Iterator[WayOut]:
         most = MAX_WAYS - 1
     yield from islice(filter(None, (try_changes(*changes) for changes in means if changes)), most)
     yield from _ways_out_by_later_release(table, row, points, try_changes)
+
+
+def _presumes_trait_of_application(table: MethodTable, row: Method, after: Method) -> bool:
+    # A trial takes the application to suit the method, and the change would get the credit.
+    presumed = facts_presumed(table.trial_base_advice, after.advice)
+    return row.id != "guest-cluster" and any(at.entity == "workload" for at, _ in presumed)
 
 
 def _way_out_over_two_places(

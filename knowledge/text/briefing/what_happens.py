@@ -111,7 +111,8 @@ def targets_text(cell: Cell, language: str) -> str:
     if all(own.limit is None for own in figures):
         return _NO_FIGURE
     return " / ".join(
-        allowed_outage_and_loss_text([own.limit], language) + "†" * own.is_preset for own in figures
+        allowed_outage_and_loss_text([own.limit], language) + ("†" if own.is_preset else "")
+        for own in figures
     )
 
 

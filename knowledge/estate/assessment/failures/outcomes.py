@@ -140,13 +140,7 @@ class OwnOutcomes:
     ) -> BestAndWorst:
         if not facts:
             return BestAndWorst(_UNAFFECTED, _UNAFFECTED)
-        if workload.is_left_to_azure and (
-            "site-lost" in facts
-            or (
-                self.failure.id == "host"
-                and must_survive_only_host(self.estate.blueprint, workload)
-            )
-        ):
+        if workload.is_left_to_azure and self._calls_for_azure(workload, facts):
             facts |= {"left-to-azure"}
         mechanism, down, steps = _conclusion_from_facts(
             facts, votes and (votes.fewest, votes.before)
@@ -186,6 +180,12 @@ class OwnOutcomes:
         )
         worst = copy_with_changed_fields(best, own_outage=times[1], outage=times[1], loss=losses[1])
         return BestAndWorst(best, worst)
+
+    def _calls_for_azure(self, workload: Workload, facts: frozenset[str]) -> bool:
+        """Tell whether the failure takes a workload's site, or the only host that it has."""
+        return "site-lost" in facts or (
+            self.failure.id == "host" and must_survive_only_host(self.estate.blueprint, workload)
+        )
 
     def _data_loss_of_recovery(
         self, workload: Workload, mechanism: Mechanism | None, facts: frozenset[str]

@@ -8,7 +8,7 @@ from facts.answers import GIVEN, Answer
 from facts.question_bank import Value
 from facts.versions.earlier_defaults import keeps_witness_server
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Area, Duty, Ownership, Part, PartKind, Place
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
 from knowledge.reasoning.resolved_answers import resolved_answers_of
@@ -29,12 +29,9 @@ def outside_device_parts(
     duty = Duty.CONTROLLER
     server = Ownership.NEW if controller == ON_SERVER else Ownership.OWNED
     for place, has_dag in share_places(blueprint, site, parts).items():
-        state = _STATES.get(answers[OWN_DEVICE].value)
-        if not state and _is_stated_place(answers[SHARE], place, stretched=cluster.stretched):
-            state = None if cluster.existing else Ownership.OWNED
+        state = _ownership_of_device(answers, cluster, place)
         if has_dag and _dag_finds_only_nas(blueprint, advice, site, place, state):
-            others = (own for own in new_witness_shares(site, parts) if own.place == place)
-            if state and _takes_nas(advice, site) and any(own.clusters for own in others):
+            if state and _takes_nas(advice, site) and _has_share_for_hosts(site, place, parts):
                 yield Part(kind=PartKind.WITNESS_NAS, site=site, place=place, state=state)
             state = Ownership.NEW
         on_nas = _takes_nas(advice, site) and not has_dag
@@ -55,6 +52,20 @@ def outside_device_parts(
             state=server,
             of=duty,
         )
+
+
+def _ownership_of_device(
+    answers: Mapping[str, Answer], cluster: Cluster, place: Place
+) -> Ownership | None:
+    """Return whether the device for the shares at a place is owned or new; None to list none."""
+    state = _STATES.get(answers[OWN_DEVICE].value)
+    if not state and _is_stated_place(answers[SHARE], place, stretched=cluster.stretched):
+        return None if cluster.existing else Ownership.OWNED
+    return state
+
+
+def _has_share_for_hosts(site: str, place: Place, parts: Iterable[Part]) -> bool:
+    return any(own.clusters for own in new_witness_shares(site, parts) if own.place == place)
 
 
 def _dag_finds_only_nas(
