@@ -17,6 +17,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import join_blocks
 from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.decision_kinds import Fault
 from knowledge.briefing.incidents import (
     incidents_outside_main_table,
     only_repeats_host_failure,
@@ -159,9 +160,15 @@ class TestAgreement:
         ]
         assert list(dict.fromkeys(shown)) == list(dict.fromkeys(expected))
         _, *problems = table_with(found, "plan.column.problem", 1, language)
-        assert bool(problems) == bool(decisions_of_plan(random_advice(*design)))
-        # Where there is a plan, its table names the problems.
-        for miss in () if problems else briefing.misses[:1]:
+        planned = [own.decision for own in decisions_of_plan(random_advice(*design))]
+        assert bool(problems) == bool(planned)
+        for miss in briefing.misses[:1]:
+            if planned and miss.rows[0].status.is_known:  # the plan's table names the problems
+                faults = (own for own in planned if isinstance(own, Fault))
+                assert any(
+                    miss.rows[0] in one.rows for own in faults for one in (own, *own.settles)
+                )
+                continue
             assert measure_and_event_text(miss.rows[0], language) in opening
             assert subject_names_of_rows(miss.rows, briefing.blueprint, language) in opening
 

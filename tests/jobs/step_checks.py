@@ -85,8 +85,11 @@ def _assert_same_decisions(before, after, step):
     if step == "signing" and (plan := plan_of(before)) and plan.steps:
         # A plan may drop what is only proposed, but keeps what is signed: its trade then shows.
         assert [own.id for own in trades_of(before)] == [own.id for own in trades_of(after)]
-        open_trade = ("Trade", False, "", "")
-        del was[open_trade], now[open_trade]
+        hidden = {own.id for own in trades_of(before)} - {own.id for own in trades_of(plan.after)}
+        hidden -= {own.id for own in numbered_decisions(before)}
+        was.update(
+            ("Trade", False, "", "") for own in numbered_decisions(after) if own.id in hidden
+        )
     _assert_same(was, now, f"{step} changed the decisions or their answers")
 
 

@@ -2,6 +2,7 @@
 
 import random
 from dataclasses import replace
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -10,10 +11,11 @@ from documents.report import report
 from facts.design import Entity
 from facts.design_file import load, parse, write
 from facts.sections.own_words import OwnWords
-from knowledge.briefing.answers.choosing import design_with_choice
+from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.approval.approving import approved
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
@@ -198,3 +200,17 @@ def test_another_system_in_place_of_a_signed_one_is_proposed_anew(design):
 def test_a_deleted_answer_does_not_come_back_as_a_proposal(signed_under_other_knowledge):
     edited = with_answers_at_place(signed_under_other_knowledge, MAIN, {"host_count": None})
     assert signed_proposal(edited) is None
+
+
+@pytest.mark.sweep
+def test_one_recovery_host_can_be_chosen_back_although_prices_favour_the_cluster():
+    design = signed_and_reopened(fresh_advice(stored_design("target-out-of-reach")))
+    # Only a lone recovery host is ordered with 1 Gbps equipment.
+    prices = {
+        item.code: Decimal(10**6 if item.code.endswith("/1g") else 1)
+        for item in assessment_of(fresh_advice(design_with_plan(fresh_advice(design)))).order_items
+    }
+    advice = fresh_advice(design_with_plan(fresh_advice(replace(design, prices=prices))))
+    (numbered,) = (own for own in numbered_decisions(advice) if own.decision.current == "one-host")
+    (two_hosts,) = (own for own in options_of(advice, numbered) if own.id == "two-hosts")
+    assert_way_back(advice, numbered, two_hosts, signs=True)

@@ -193,7 +193,8 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
     def withdraw() -> Advice:
         design = without_choice(stated_design(advice), reply_id)
         decided, restored = decided_answers(design), Decided()
-        for own in advice.design.own_words.replies[reply_id].side_changes:
+        reply = advice.design.own_words.replies[reply_id]
+        for own in reply.side_changes:
             held = decided.get((own.entity, own.names), {})
             if (
                 own.kind == PROPOSED
@@ -203,6 +204,29 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
                 restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
                     own, own.replaced
                 )
-        return trial_with_proposals(with_proposals_held(design, restored), advice)
+        trial = trial_with_proposals(with_proposals_held(design, restored), advice)
+        return _without_proposals_of_choice(trial, reply)
 
     return cached_across_keeping(advice, f"before {reply_id}", withdraw)
+
+
+def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
+    """Restore what a choice replaced where the search would repeat it, as new prices can cause."""
+    design = stated_design(advice)
+    changes = [own for own in withdrawn.side_changes if own.kind == PROPOSED]
+    decided, restored = decided_answers(design), Decided()
+    for owner in owners_by_address(design):
+        proposed = proposals_of(advice.design, owner)
+        undecided = [
+            own
+            for own in changes
+            if (own.entity, own.names) == owner and own.question not in decided.get(owner, ())
+        ]
+        if any(
+            (own.question, recorded_value(own, own.value)) in proposed.items() for own in undecided
+        ):
+            restored[owner] = {own.question: recorded_value(own, own.replaced) for own in undecided}
+    if not restored:
+        return advice
+    earlier = trial_with_proposals(with_proposals_held(design, restored), advice)
+    return min(earlier, advice, key=count_shortfalls)
