@@ -448,7 +448,7 @@ def _ordered_licence_assumptions(advice: Advice) -> Iterator[_Found]:
             yield Affects.LICENCES, Default(question, "yes" if assured else "no"), "design", ""
         if f"{product}_licences" in terms.for_site(item.site).assumed_new:
             yield Affects.LICENCES, Default(f"existing.{product}_licences", "no"), "site", item.site
-    is_open = answers.design["software_assurance.sql"].value in (NOT_STATED, UNKNOWN)
+    is_open = _is_sql_assurance_open(advice)
     if is_open and any(sql.outgrows_licences for sql in terms.sql.values()):
         yield Affects.LICENCES, Default("software_assurance.sql", "yes"), "design", ""
     for site in premises.sites_using_existing_sql_licences(blueprint_of(advice)) if is_open else ():
@@ -464,11 +464,19 @@ def _ordered_licence_assumptions(advice: Advice) -> Iterator[_Found]:
             yield Affects.LICENCES, Premise.SQL_STANDARD, "workload", name
 
 
+def _is_sql_assurance_open(advice: Advice) -> bool:
+    answer = resolved_answers_of(advice).design["software_assurance.sql"]
+    return answer.value in (NOT_STATED, UNKNOWN)
+
+
 def _licences_presumed_owned(advice: Advice) -> Iterator[_Found]:
     """Yield the licences that are not ordered only because their site is in operation."""
     blueprint, answers = blueprint_of(advice), resolved_answers_of(advice)
+    # The assumption on Software Assurance says the same, with the number of cores.
+    is_counted = _is_sql_assurance_open(advice) and premises.sql_cores_taken_as_owned(blueprint)
+    databases = () if is_counted else blueprint.terms.sql
     for site in blueprint.sites:
-        runs_sql = any(vm.workload in blueprint.terms.sql for vm in blueprint.machines_at(site))
+        runs_sql = any(vm.workload in databases for vm in blueprint.machines_at(site))
         for part in ("windows_licences", "sql_licences") if runs_sql else ("windows_licences",):
             is_stated = answers.sites[site][f"existing.{part}"].value == "yes"
             if part in blueprint.terms.for_site(site).owned and not is_stated:

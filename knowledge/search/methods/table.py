@@ -9,7 +9,7 @@ from functools import cached_property
 from facts.design_builder import MAX_WORKLOADS
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS, MACHINE_COPIES, RESTARTING, VENDOR_COPIES
-from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.causes import LACK_OF_ROOM, Cause
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Role
@@ -454,6 +454,8 @@ class MethodTable:
 def _calls_for_other_method(row: Method) -> bool:
     """Tell whether the method that is built by default falls short, or is a discouraged copy."""
     # No other method cures a provider that stays down; trials only seem to, as they copy it.
-    for_a_provider = row.miss is not None and row.miss.reason == Cause.PROVIDER_IS_DOWN
+    # Hosts without room get more of it in the plan, and every other method needs room too.
+    if row.miss and row.miss.reason in (Cause.PROVIDER_IS_DOWN, *LACK_OF_ROOM):
+        return False
     is_discouraged_copy = row.event is Event.SITE and row.verdict is Verdict.DISCOURAGED
-    return (row.verdict is Verdict.INSUFFICIENT or is_discouraged_copy) and not for_a_provider
+    return row.verdict is Verdict.INSUFFICIENT or is_discouraged_copy

@@ -212,7 +212,7 @@ TOTALS = in_stage(
         "hosts_have_too_few_adapters",
         when(adapters_suffice=NO),
         then=Finding(id="too-few-adapters", severity=WARNING),
-        cites=_TOO_FEW,
+        cites=(*_TOO_FEW, "networks-short-of-adapters"),
     ),
     rule(
         "few_adapters_can_carry_converged_networks",
