@@ -270,6 +270,20 @@
   read_on: 2026-12-25
   note: Applies to Windows Server 2016 to 2022 as well as to Azure Local.
 
+- id: iis-hardware-load-balancer
+  title: Achieving High Availability and Scalability - ARR and Hardware Load Balancer
+  url: https://learn.microsoft.com/iis/extensions/configuring-application-request-routing-arr/achieving-high-availability-and-scalability-arr-and-hardware-load-balancer
+  edition: "2008-11-13"
+  read_on: 2027-01-02
+  note: For IIS 7.0 and later. Its example is an F5 appliance in front of IIS servers that route requests.
+
+- id: iis-http-load-balancing
+  title: HTTP Load Balancing using Application Request Routing
+  url: https://learn.microsoft.com/iis/extensions/configuring-application-request-routing-arr/http-load-balancing-using-application-request-routing
+  edition: "2008-07-02"
+  read_on: 2027-01-02
+  note: For IIS 7.0 and later.
+
 - id: usb-in-virtual-machines
   title: YubiKey USB device doesn't appear in a Hyper-V virtual machine
   url: https://learn.microsoft.com/troubleshoot/windows-server/virtualization/usb-device-hyper-v-virtual-machine

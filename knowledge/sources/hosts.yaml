@@ -343,7 +343,7 @@
   url: https://learn.microsoft.com/azure/azure-local/manage/vm-load-balancing
   edition: "2025-10-28"
   read_on: 2026-12-25
-  note: A page on Azure Local that names Windows Server 2016 to 2025 as well.
+  note: A page on Azure Local that names Windows Server 2016 to 2025 as well. Windows Server's overview of failover clustering links to it for this feature.
 
 - id: virtual-tpm-certificates
   title: Migrating local VM owner certificates for VMs with vTPM

@@ -56,13 +56,6 @@
   read_on: 2026-11-22
   note: Not by Microsoft; it quotes messages of Windows Server 2025.
 
-- id: azure-local-storage-switched
-  title: Two-node storage switched, non-converged network reference pattern
-  url: https://learn.microsoft.com/azure/azure-local/plan/two-node-switched-non-converged
-  edition: "2022-09-19"
-  read_on: 2026-12-19
-  note: Written for Azure Local, formerly Azure Stack HCI.
-
 - id: azure-local-storage-converged
   title: Two-node storage switched, fully converged network reference pattern
   url: https://learn.microsoft.com/azure/azure-local/plan/two-node-switched-converged

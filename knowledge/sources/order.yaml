@@ -104,8 +104,8 @@
   title: Business continuity and HADR for SQL Server on Azure VMs
   url: https://learn.microsoft.com/azure/azure-sql/virtual-machines/windows/business-continuity-high-availability-disaster-recovery-hadr-overview
   edition: "2025-09-17"
-  read_on: 2026-12-25
-  note: The section that was read also covers a primary server on premises.
+  read_on: 2027-01-02
+  note: The sections that were read also cover a primary server on premises.
 
 - id: sql-know-your-limits
   title: "SQL Server 2016 SP1: Know your limits"

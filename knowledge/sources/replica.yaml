@@ -465,3 +465,9 @@
   url: https://learn.microsoft.com/azure/virtual-network/how-to-dhcp-azure
   edition: "2024-02-28"
   read_on: 2026-12-30
+
+- id: azure-private-addresses
+  title: Private IP addresses
+  url: https://learn.microsoft.com/azure/virtual-network/ip-services/private-ip-addresses
+  edition: "2020-05-28"
+  read_on: 2027-01-02

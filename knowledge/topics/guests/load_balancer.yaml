@@ -8,12 +8,13 @@
     ゲスト外のロード バランサーは、ステートレスなサービスへの要求を 1 つのアドレスで受け付け、2 台以上の仮想マシンに振り分ける。ゲスト OS の種類は問わない。Microsoft は、ソフトウェア定義ネットワークのソフトウェア
     ロード バランサー (SLB) を提供している。専用装置も使用できる。
   sources:
+    - {id: iis-hardware-load-balancer, section: "Scenario 1, Option 2: Active/Active"}
     - {id: software-load-balancing, section: introduction}
     - {id: removed-and-deprecated-features, section: Features no longer in development - Windows Server 2025}
   strength: recommended
   certainty: implied
   values: {machines: 2}
-  checked: 2026-12-25
+  checked: 2027-01-02
 
 - id: load-balancer-probes-the-service
   en: >-
@@ -21,10 +22,11 @@
     to one that does not respond. Unlike NLB, it thus detects a failed service.
   ja: ヘルス プローブを備えたロード バランサーは、各仮想マシンのポートまたは URL の応答を定期的に確認し、応答しない仮想マシンには要求を振り分けない。そのため、NLB では検出できないサービスの障害も検出できる。
   sources:
+    - {id: iis-http-load-balancing, section: Step 2 - Configure health check monitoring}
     - {id: software-load-balancing, section: Health probes}
   strength: recommended
   certainty: implied
-  checked: 2026-12-25
+  checked: 2027-01-02
 
 - id: slb-takes-sdn
   en: >-

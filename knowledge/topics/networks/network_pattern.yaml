@@ -124,17 +124,18 @@
 
 - id: storage-ports-beside-the-switch
   en: >-
-    In Microsoft's reference pattern for Azure Local, storage traffic has two ports of its own and does not compete with
-    management and VMs, which share two teamed ports.
-  ja: Microsoft の Azure Local 向け参照パターンでは、ストレージの通信に専用の 2 ポートを割り当てるため、チーミングした 2 ポートを共用する管理用や仮想マシンの通信と競合しない。
+    On ports of their own, storage, cluster and live migration traffic do not compete with management and VMs, which
+    share two teamed ports.
+  ja: ストレージ、クラスター、ライブ マイグレーションの通信に専用のポートを割り当てると、チーミングした 2 ポートを共用する管理用や仮想マシンの通信と競合しない。
   sources:
+    - {id: hyper-v-network-recommendations, section: How to isolate the network traffic on a Hyper-V cluster}
+    - {id: network-atc, section: Storage-only intent; Compute and management intent}
     - {id: azure-local-network-design, section: "Network intent: Group management and compute traffic"}
-    - {id: azure-local-storage-switched, section: Scenarios; Physical connectivity components}
     - {id: azure-local-san-networks, section: Network traffic types}
   applies: {host: ">=2016"}
   strength: recommended
   certainty: implied
-  checked: 2026-12-25
+  checked: 2027-01-02
 
 - id: management-and-machines-on-set
   en: >-
@@ -142,12 +143,10 @@
   ja: 管理と仮想マシンの通信は、2 ポートの SET スイッチを共用できる。
   sources:
     - {id: network-atc, section: Example intents; Compute and management intent}
-    - {id: azure-local-storage-switched, section: Physical connectivity components}
-    - {id: azure-local-network-design, section: "Network intent: Group management and compute traffic"}
   applies: {host: ">=2016"}
   strength: recommended
   certainty: implied
-  checked: 2026-12-25
+  checked: 2027-01-02
 
 - id: host-can-share-the-switch
   en: >-

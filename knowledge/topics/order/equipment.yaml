@@ -48,14 +48,14 @@
     none.
   ja: ロード バランサーは、サイト内のファームで 2 台を共用する。ファームの複製だけを置くサイトと、ホストが 1 台のサイトは 1 台とする。建物が 2 棟の場合は、各棟に置く。ファームの待機系が 1 台だけの場合、その待機系には不要である。
   sources:
-    - {id: software-load-balancing, section: introduction}
+    - {id: iis-hardware-load-balancer, section: Overview}
   strength: recommended
   certainty: judgement
   reasoning:
     en: With a single load balancer the whole farm would fail with it. Replicas need one as soon as they are started. A pair would be more redundant than a single host behind it.
     ja: 1 台だけでは、その故障でファーム全体が停止する。レプリカも、起動した時点でロード バランサーが必要になる。ホストが 1 台であれば、ロード バランサーだけを二重化しても効果は小さい。
   values: {running: 2, single: 1}
-  checked: 2026-12-25
+  checked: 2027-01-02
 
 - id: members-need-a-load-balancer
   en: >-

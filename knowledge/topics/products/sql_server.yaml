@@ -93,7 +93,7 @@
   ja: >-
     Azure を災害対策に使用する場合、可用性グループのセカンダリ レプリカを Azure VM に配置できる。
   sources:
-    - {id: site-recovery-sql, section: Integrate with SQL Server Always On for replication to Azure}
+    - {id: sql-free-passive-replicas, section: Availability Groups (HADR)}
   applies: {product: {sql-server: ">=2012"}}
   strength: optional
   certainty: stated

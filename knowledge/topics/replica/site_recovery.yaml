@@ -71,6 +71,7 @@
   en: VMs that fail over to Azure get their addresses from Azure, so the DHCP server of their site need not follow them.
   ja: Azure へフェールオーバーした仮想マシンには Azure がアドレスを割り当てるため、元のサイトの DHCP サーバーを復旧する必要はない。
   sources:
+    - {id: azure-private-addresses, section: Allocation method}
     - {id: dhcp-server-in-azure, section: Introduction}
   strength: recommended
   certainty: judgement
