@@ -96,9 +96,14 @@ def test_the_example_of_methods(run):
     assert strict["Availability group"]["verdict"] == "recommended"
 
 
-def test_the_example_of_the_order_list(run):
+def test_the_example_of_the_order_list(tmp_path, capsys):
     _, design, _ = example_of("sizing.md")
     _, _, table = example_of("order.md")
-    in_the_table = ("server", "storage-system", "switch", "windows-licence")
-    lines = [line for line in run("assess", design)["order"] if line["kind"] in in_the_table]
-    assert [int(quantity) for *_, quantity in table] == [line["quantity"] for line in lines]
+    file = tmp_path / "design.yaml"
+    file.write_text(design, encoding="utf-8")
+    main(["report", str(file), "--lang", "en"])
+    section = capsys.readouterr().out.split(" Order list\n")[1].split("\n#")[0]
+    ordered = [line[2:-2].split(" | ") for line in section.splitlines() if line.startswith("| ")]
+    for (item, shortened, quantity), line in zip(table, ordered[2:], strict=True):
+        assert (item, quantity) == (line[0], line[2])
+        assert shortened in line[1]

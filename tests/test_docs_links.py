@@ -7,6 +7,7 @@ ROOT = Path(__file__).parents[1]
 PACKAGES = ("facts", "knowledge", "diagrams", "documents", "screens")
 PATTERNS = (
     "README.md",
+    "CHANGELOG.md",
     "CONTRIBUTING.md",
     "docs/*.md",
     *(f"{package}/**/*.md" for package in PACKAGES),
