@@ -111,7 +111,9 @@ def _is_inapplicable_unsupported_or_unbuildable(method: Method) -> bool:
 def _is_needless_controller_replica(method: Method) -> bool:
     """Return whether a domain controller's replica is useless, as another controller serves."""
     is_replica = method.event is Event.HOST and method.id in MACHINE_COPIES
-    is_outdone = method.verdict is Verdict.DISCOURAGED and not method.chosen
+    is_outdone = not method.chosen and (
+        method.verdict is Verdict.DISCOURAGED or is_only_drawback_manual_failover(method)
+    )
     return method.has_peers and is_replica and is_outdone and method.workload is not None
 
 

@@ -58,7 +58,7 @@ item.arbiter: {en: "Arbiter of the storage", ja: "ストレージのアービタ
 item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 SAN ソフトウェア (ホストの台数)"}
 item.line: {en: "WAN bandwidth for replication", ja: "複製用の回線帯域"}
 item.upgrade: {en: "Upgrade", ja: "増強"}
-item.campus-link: {en: "Redundant link between the two locations, as fast as the storage network", ja: "2 つの設置場所を結ぶ冗長回線 (ストレージ用ネットワークと同じ速度)"}
+item.campus-link: {en: "Redundant link between the two locations, for the hosts' Ethernet and the mirroring, as fast as their ports", ja: "2 つの設置場所を結ぶ冗長回線 (ホストのイーサネット通信とミラー用、各ポートと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity", ja: "遠隔地バックアップの容量"}
 item.backup-store: {en: "Backup repository, usable capacity", ja: "バックアップ保存先の実効容量"}
 name.backup-store: {en: "Backup repository", ja: "バックアップ保存先"}
@@ -247,10 +247,11 @@ spec.always.load-balancer: {en: "appliance or virtual", ja: "専用装置また�
 spec.mirrored-drives: {en: "{drives} mirrored drives (SSD, {drive_gb} GB)", ja: "{drive_gb} GB の SSD {drives} 台 (ミラー構成)"}
 spec.pass-through: {en: "drives attached directly or by a pass-through HBA", ja: "ドライブは直結またはパススルー HBA で接続"}
 spec.power-loss: {en: "SSDs with power-loss protection", ja: "SSD は電源喪失保護付き"}
+spec.replica-logs: {en: "flash for the log volumes of Storage Replica", ja: "記憶域レプリカのログ用にフラッシュ領域を含む"}
 spec.array-ports: {en: "{n} host ports ({of})", ja: "ホスト接続用 {n} ポート ({of})"}
 spec.one-port: {en: "one {of} port", ja: "{of} 1 ポート"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}
-spec.always.campus-link: {en: "redundant, as fast as the storage network", ja: "冗長構成、ストレージ用ネットワークと同じ速度"}
+spec.always.campus-link: {en: "redundant, for the hosts' Ethernet and the mirroring, as fast as their ports", ja: "冗長構成、ホストのイーサネット通信とミラー用、各ポートと同じ速度"}
 spec.always.azure-capacity: {en: "room for the replicas", ja: "レプリカ用の容量"}
 place.file-share: {en: "on a server outside the cluster", ja: "クラスター外のサーバーに設置"}
 place.file-share.for-guests: {en: "outside the hosts", ja: "ホスト以外の機器に設置"}

@@ -3,7 +3,7 @@
 refused: {en: "Unsupported configuration", ja: "構成できない指定の見直し"}
 refused.accept: {en: "Leave it as specified.", ja: "指定を変更しない。"}
 refused.accept.note: {en: "The requirements are not met.", ja: "判定は未達のままである。"}
-missed: {en: "Unmet requirements", ja: "要件の未達への対応"}
+missed: {en: "Meeting the requirements", ja: "要件の未達への対応"}
 missed.accept: {en: "Accept this and leave the design as it is.", ja: "設計は変更せず、受容する。"}
 missed.accept.note: {en: "The requirement stays unmet or at risk.", ja: "要件は、未達またはリスクありのままである。"}
 unanswered.answer: {en: "Find out and enter the answer.", ja: "確認して回答する。"}

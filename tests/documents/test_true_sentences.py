@@ -1,6 +1,7 @@
 """Our choices are not called the customer's, and what costs money or uptime is said."""
 
 from dataclasses import replace
+from math import inf
 
 import pytest
 
@@ -10,6 +11,10 @@ from facts.design_file import parse
 from facts.sections.chosen_answers import PROPOSED, ChosenAnswer
 from facts.sections.own_words import ACCEPTED, DECLINED, OwnWords, Reply
 from hyperv_ha_advisor import assess, report
+from knowledge.briefing.ratings import Ground, Rating, basis_of_verdict, method_rating
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import Event
+from knowledge.search.methods.table import method_table
 from tests.support.choosing import released, taken
 from tests.support.plans import after_plan
 from tests.support.rationale import chapter
@@ -18,6 +23,11 @@ CLUSTER = "host_count: 2, shared_storage: {iscsi: yes}"
 EXISTING = f"{CLUSTER}, standing: yes, host_cores: 16, host_installed_memory: 128"
 SMB = "host_count: 2, shared_storage: {smb3: yes}, smb3: {server: %s}"
 OTHER = "product: other"
+CONTROLLERS = "product: ad-domain-controller, deployment: multi-master"
+TWO_BUILDINGS = (
+    "shared_storage: {fc-san: yes}, witness: {two_places: yes, azure: yes}, "
+    "places: {replication: %s, round_trip: up-to-5}"
+)
 
 
 def design(site, workload=OTHER, more=""):
@@ -105,3 +115,39 @@ def test_only_the_customers_own_choice_is_built_as_requested(answer, was_propose
 def test_storage_stays_our_proposal_after_two_hosts_are_chosen():
     text = report(assess(taken(released("thirteen-vms"), "small-pool", "two-hosts")))
     assert "Our proposal. It needs no storage system." in text
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("site", "is_found"), [(EXISTING, True), (CLUSTER, False)])
+def test_what_an_existing_site_has_is_not_called_a_request(site, is_found):
+    text = report(assess(design(site + ", networks: {iscsi-host: {redundancy: lbfo-team}}")))
+    assert ("The existing platform has" in text, "as requested" in text) == (is_found, not is_found)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("storage", ["iscsi", "fc-san"])
+@pytest.mark.parametrize("controller", ["server", "outside"])
+@pytest.mark.parametrize("switches", [1, 2])
+def test_no_domain_controller_answers_without_the_only_switch(storage, controller, switches):
+    site = f"{EXISTING.replace('iscsi', storage)}, switches: {switches}"
+    advice = assess(design(f"{site}, local_controller: {controller}", CONTROLLERS)).advice
+    (effect,) = assessment_of(advice).effects.effects_of_failure_at_site("Main", "switch")
+    assert effect.outage[1] == (inf if switches == 1 else 0)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("replication", ["storage-replica", "array"])
+def test_only_storage_replica_asks_for_log_volumes(replication):
+    text = report(assess(design(TWO_BUILDINGS % replication)))
+    for section in ("Cluster and storage", "Order list"):
+        assert ("log volumes" in chapter(text, section)) == (replication == "storage-replica")
+    assert "Ethernet" in chapter(text, "Order list")
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("loss", ["0", "1 h"])
+def test_a_controllers_replica_is_not_rated_by_the_times_of_its_partner(loss):
+    workload = f"{CONTROLLERS}, tolerated: {{outage: 10 min, loss: {loss}}}"
+    advice = assess(design(f"{CLUSTER}, local_controller: server", workload)).advice
+    row = method_table(advice, "App", "New").method_row(Event.HOST, "hyper-v-replica")
+    assert (method_rating(row), basis_of_verdict(row)) == (Rating.DISCOURAGED, Ground.PEER_ANSWERS)

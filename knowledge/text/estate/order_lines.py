@@ -207,7 +207,7 @@ def _name_and_specification_parts(
         blueprint.sites[item.site], int(building), language
     )
     place = phrase("order.detail.in-building", language, value=where) if where else ""
-    parts += (*shares, always, *drive_requirement_texts(item, clusters, language), ports)
+    parts += (*shares, always, *drive_requirement_texts(blueprint, item, clusters, language), ports)
     return [name, *parts, place, *planned_change_texts_of_item(item, language)]
 
 

@@ -9,6 +9,7 @@ from knowledge.estate.assessment.ordering.installation import SMALL_DEVICES, new
 from knowledge.estate.assessment.ordering.item import AT_THIRD_PLACE, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.blueprint.storage_traffic import runs_storage_replica
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.cables import device_port_speed
@@ -37,12 +38,15 @@ def device_ports_text(blueprint: Blueprint, item: Item, language: str) -> str:
 
 
 def drive_requirement_texts(
-    item: Item, clusters: Sequence[Cluster], language: str
+    blueprint: Blueprint, item: Item, clusters: Sequence[Cluster], language: str
 ) -> Iterator[str]:
     """Yield what the drives of an item must offer; ``clusters`` are those that it is for."""
     is_for_pool = item.of == "s2d" or any(own.storage.kind == "s2d" for own in clusters)
     if item.kind is Kind.SMALL_SERVER:
         yield phrase("order.spec.mirrored-drives", language, **guidance()[SMALL_DEVICES].values)
+    elif item.kind is Kind.STORAGE_SYSTEM:
+        if any(runs_storage_replica(blueprint, own) for own in blueprint.clusters_at(item.site)):
+            yield phrase("order.spec.replica-logs", language)
     elif item.kind is Kind.SERVER and is_for_pool:
         yield phrase("order.spec.pass-through", language)
     elif item.kind is Kind.CACHE_DRIVE or (is_for_pool and not item.is_on_hard_disks):

@@ -8,9 +8,9 @@ finding.best-reachable:
   en: "No option meets all requirements. The closest is {option}, which does not meet: {missed}."
   ja: すべての要件を満たす選択肢はない。最も近い構成は{option}である。満たさない要件は{missed}である。
 finding.wish-discouraged:
-  name: {en: Preference or plan with a drawback, ja: 懸念点のある希望または計画の採用}
-  en: "For “{decision}”, “{option}” is built as asked, although we advise against it. {drawback}"
-  ja: "「{decision}」には、ご要望により「{option}」を採用しているが、本書では推奨しない。{drawback}"
+  name: {en: A configuration with a drawback, ja: 懸念点のある構成}
+  en: "For “{decision}”, the design has “{option}”, which we advise against. {drawback}"
+  ja: "「{decision}」は「{option}」であるが、本書では推奨しない。{drawback}"
 finding.overridden:
   name: {en: Option approved as an exception, ja: 例外承認による採用}
   en: "For “{decision}”, “{taken}” was approved as an exception. Its result for the present design is “{verdict}”. Reason: {reason} (approved by {by}, until: {until})."

@@ -340,18 +340,26 @@ class Estate:
             self.blueprint.workloads[name] for name in self.blueprint.directories[workload.site]
         ]
         # nobody has said where a controller outside the design stands
-        in_doubt = worst and failure.id in ("site", *PLACES)
+        reaches_servers = failure.id in ("site", *PLACES) or self._loses_only_switch(failure)
+        in_doubt = worst and reaches_servers
         if any(peer.outside_controller for peer in peers) and not in_doubt:
             return True
         if any(
             site.outside_controller
             and workload.name in self.blueprint.directories[site.name]
-            and not (site.name == failure.site and failure.id in ("site", *PLACES))
+            and not (site.name == failure.site and reaches_servers)
             for site in self.blueprint.sites.values()
         ):
             return True
         controllers = self.blueprint.controllers_of_site_domain(workload.site)
         return self._does_any_controller_survive(controllers, failure, all_hosts_stop)
+
+    def _loses_only_switch(self, failure: Failure) -> bool:
+        """Tell whether a failure takes the one switch to which all servers of a site are cabled."""
+        return (
+            failure.id == "switch"
+            and self.blueprint.clusters[failure.cluster].is_cabled_to_one_switch
+        )
 
     def keeps_local_controller(
         self, workload: Workload, failure: Failure, facts: frozenset[str]
@@ -361,6 +369,8 @@ class Estate:
         A controller outside the design counts too, unless the whole site is lost.
         """
         blueprint, site = self.blueprint, workload.site
+        if site == failure.site and self._loses_only_switch(failure):
+            return False
         peers = (blueprint.workloads[name] for name in blueprint.directories[site])
         outside = any(peer.outside_controller and peer.site == site for peer in peers)
         # a server beside the hosts may stand in the building that is lost
@@ -373,10 +383,11 @@ class Estate:
     def _does_any_controller_survive(
         self, controllers: Iterable[Machine], failure: Failure, all_hosts_stop: bool
     ) -> bool:
-        hit = []
+        hit, cut_off = [], failure.site if self._loses_only_switch(failure) else None
         for vm in controllers:
             if self._can_run_on_cluster(self.blueprint.workloads[vm.workload], vm.cluster):
-                if not self.is_cluster_hit(vm.cluster, failure):
+                site = self.blueprint.clusters[vm.cluster].site
+                if site != cut_off and not self.is_cluster_hit(vm.cluster, failure):
                     return True
                 hit.append(vm)
         return self._count_lost_vms(len(hit), failure, all_hosts_stop, hit) < len(hit)
