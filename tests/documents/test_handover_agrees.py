@@ -147,3 +147,10 @@ def test_a_recovery_cluster_loses_a_host_but_restores_no_backup():
     assert {row[1] for row in rows[2:] if "the latest backup" in row[3]} == {"Main"}
     (witness,) = (row[3] for row in rows[2:] if "disconnect the witness" in row[3])
     assert "restart" not in witness
+
+
+@pytest.mark.parametrize("small", range(3, 8))
+def test_a_vm_that_fills_the_disks_of_a_host_gets_it_alone(small):
+    guests = [Guest(memory=8, disk=950), *[Guest(memory=8, disk=100)] * small]
+    large, *others = host_numbers(guests, hosts=2, room=128, disk_room=1000)
+    assert large not in others

@@ -1,14 +1,16 @@
-"""The standalone host of each VM, chosen so that the ordered memory and licences suffice."""
+"""The standalone host of each VM, chosen so that the ordered memory, disks and licences suffice."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from math import inf
 from typing import NamedTuple
 
 from knowledge.estate.blueprint.model import NOT_WINDOWS_SERVER, Blueprint, Cluster, Machine
 from knowledge.estate.capacity.growth import PERCENT, grown_size_percent_by_workload
+from knowledge.tables.storage_space import GIB
 
 
 class Guest(NamedTuple):
@@ -52,21 +54,31 @@ def host_number_by_machine(blueprint: Blueprint, cluster: Cluster) -> dict[Machi
         )
         for vm in machines
     ]
-    numbers = host_numbers(guests, hosts=cluster.hosts or 1, room=cluster.host.memory_gb or 0)
+    hosts, usable = cluster.hosts or 1, cluster.storage.usable_bytes
+    numbers = host_numbers(
+        guests,
+        hosts=hosts,
+        room=cluster.host.memory_gb or 0,
+        disk_room=usable / GIB / hosts if usable and not cluster.storage.attached else inf,
+    )
     return dict(zip(machines, numbers, strict=True))
 
 
-def host_numbers(guests: Sequence[Guest], *, hosts: int, room: float) -> list[int]:
+def host_numbers(
+    guests: Sequence[Guest], *, hosts: int, room: float, disk_room: float = inf
+) -> list[int]:
     """Return the host of each guest in the best of a few quick distributions.
 
-    Fitting the ``room`` in memory counts most, then keeping groups apart, then the even spread of
-    guests that the licences assume, then an even spread of disks.
+    Fitting the ``room`` in memory counts most, then fitting the disks, then keeping groups apart,
+    then the even spread of guests that the licences assume, then an even spread of disks.
     """
-    return min(_cost_and_numbers(guests, hosts, room, weights) for weights in _STRATEGIES)[1]
+    return min(
+        _cost_and_numbers(guests, hosts, room, disk_room, weights) for weights in _STRATEGIES
+    )[1]
 
 
 def _cost_and_numbers(
-    guests: Sequence[Guest], count: int, room: float, weights: tuple[int, int]
+    guests: Sequence[Guest], count: int, room: float, disk_room: float, weights: tuple[int, int]
 ) -> tuple[tuple[float, ...], list[int]]:
     hosts = [_Host(number) for number in range(1, count + 1)]
     share = -(-sum(guest.needs_licence for guest in guests) // count)
@@ -79,6 +91,7 @@ def _cost_and_numbers(
             hosts,
             key=lambda host: (
                 host.memory + guest.memory > room,
+                host.disk + guest.disk > disk_room,
                 host.groups[guest.apart],
                 guest.needs_licence and host.licensed >= share,
                 load(host),
@@ -94,4 +107,4 @@ def _cost_and_numbers(
     memory, licensed, disk = map(
         max, zip(*((h.memory, h.licensed, h.disk) for h in hosts), strict=True)
     )
-    return (max(memory, room), together, licensed, disk, memory), numbers
+    return (max(memory, room), max(disk, disk_room), together, licensed, disk, memory), numbers
