@@ -32,7 +32,7 @@ from facts.design_file import load
 from knowledge.text.catalogue import phrase
 from screens.session.design_edits import Place
 from screens.session.tier_edits import machine_count, with_untiered_workloads_in_middle_tier
-from tests.browser import driver
+from tests.support.browser import driver
 
 EXAMPLE = servers.ROOT / "examples" / "sized-vmware-exit-2025.yaml"
 _ORDINARY, _LARGE = 300, 795

@@ -13,7 +13,7 @@ from pathlib import Path
 from benchmarks import estates
 from benchmarks.figures import Figure, ratio_figure
 from benchmarks.harness import clicked_designs, pages, servers
-from tests.browser import driver
+from tests.support.browser import driver
 
 _WORKLOADS, _ROUNDS, _PATIENCE_MS = 4, 7, 600_000
 

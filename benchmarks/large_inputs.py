@@ -23,7 +23,7 @@ from benchmarks.figures import Figure
 from facts.design_file import parse, write
 from facts.inventory.reading import read
 from knowledge.estate.capacity.packing import Machine, host_capacity_needed_if_packed
-from tests.support.workbooks import wide_inventory
+from tests.support.inputs.workbooks import wide_inventory
 
 _MEASURED_COMMAND = """
 import time

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from benchmarks.figures import Figure
 from benchmarks.harness import pages, servers
 from knowledge.text.catalogue import LANGUAGE_NAMES
-from tests.browser import driver
+from tests.support.browser import driver
 
 _WORDS = {
     "en": ("Replica", "guest cluster iSCSI", "witness", "Exchange", "live migration"),

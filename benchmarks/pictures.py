@@ -17,7 +17,7 @@ from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
-from tests.support.branch_design import branches
+from tests.support.designs.branch_design import branches
 from tests.support.random_estates import random_estate
 
 _MACHINES, _SITES = 1000, 50

@@ -14,9 +14,11 @@ from knowledge.reasoning.advisor import forget
 from start import FIRST_RUN
 from tests.ci_parts import BROWSER_PARTS, PARTS, mark_repeats, may_hold, part_of
 from tests.support import each, finished_designs
+from tests.support.long_proofs import FULL
 
-FULL = os.environ.get("ADVISOR_FULL") == "1"
-"""Whether the property tests look for new faults, with many more examples; it takes hours."""
+# a failed `assert` of a shared check shows its values, as in a test
+for package in ("browser", "designs", "inputs", "jobs", "knowledge", "outputs", "screens"):
+    pytest.register_assert_rewrite(f"tests.support.{package}")
 
 # one commit is judged alike each time; the long form goes looking for new examples
 settings.register_profile("same-every-time", derandomize=True, deadline=None)

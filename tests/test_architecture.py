@@ -1,6 +1,7 @@
 """The layout of the project. Who may import whom is enforced by import-linter."""
 
 import ast
+import re
 import sys
 from collections.abc import Iterator
 from functools import cache
@@ -75,6 +76,20 @@ def test_there_are_files_to_look_at():
 )
 def test_released_functions_stay_importable(name):
     assert callable(resolve_name(name))
+
+
+def test_no_test_module_imports_another():
+    # Parsing every file would take seconds, so only those that name a test module are parsed.
+    files = sorted((ROOT / "tests").rglob("*.py"))
+    names = {path.stem for path in files if path.match("test_*.py")}
+    wrong = [
+        f"{path.relative_to(ROOT)}: {module}"
+        for path in files
+        if names.intersection(re.findall(r"test_\w+", path.read_text(encoding="utf-8")))
+        for module in imports(path)
+        if module.rpartition(".")[2] in names
+    ]
+    assert not wrong, "move what they share to tests/support"
 
 
 def test_public_modules_stay_importable():

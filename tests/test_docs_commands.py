@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from advise import main
-from tests.support.edited_workbook import EditedWorkbook
+from tests.support.inputs.edited_workbook import EditedWorkbook
 
 pytestmark = pytest.mark.sweep
 

@@ -16,8 +16,7 @@ from diagrams.rendering import can_render_japanese_in_png
 from facts.design import Design
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES
-from tests.conftest import FULL
-from tests.support.long_proofs import thinned
+from tests.support.long_proofs import FULL, thinned
 from tools.docs import drawing_digests
 from tools.docs.__main__ import SHOWN, stale, texts
 

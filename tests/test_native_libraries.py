@@ -8,14 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.edited_workbook import RELEASED
+from tests.support.inputs.edited_workbook import RELEASED
 
 ROOT = Path(__file__).parents[1]
 DESIGN = "examples/two-workgroup-hosts-2022.yaml"
 EVERY_TAB = """
 from screens.session.open_tab import GRID
 from screens.tabs import _SCREENS
-from tests.support.screen_driver import example, opened
+from tests.support.screens.screen_driver import example, opened
 opened("en")
 for tab in (GRID, *_SCREENS):
     page = opened("en", example("two-workgroup-hosts-2022"), tab)

@@ -15,10 +15,10 @@ from facts.question_bank import questions
 from facts.sections.machines import Machine
 from facts.sections.signatures import Signature
 from screens.session.draft_format import design_as_draft_text
-from tests.documents.test_workbooks import with_names
-from tests.support.hostile_texts import HOSTILE_TEXTS
-from tests.support.screen_driver import intact_draft
-from tests.support.structured_answers import STRUCTURED
+from tests.support.designs.odd_names import with_names
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.structured_answers import STRUCTURED
+from tests.support.screens.screen_driver import intact_draft
 
 
 def longest_answers(entity):

@@ -19,7 +19,7 @@ from facts.design import Design
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import recommended
 from screens.session.design_edits import places_of_kind
-from tests.browser import driver
+from tests.support.browser import driver
 
 TABS = ("overview", "why")
 """The overview has a drawing, which is drawn anew with each answer."""

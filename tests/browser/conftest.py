@@ -18,15 +18,8 @@ from playwright.sync_api import (
 )
 
 from benchmarks.harness.servers import free_port
-from tests.browser.draft_of import PATIENCE_S
-from tests.browser.driver import (
-    LISTENING,
-    LOCALES,
-    NewContext,
-    OpenPage,
-    advisor,
-    settle,
-)
+from tests.support.browser.draft_of import PATIENCE_S
+from tests.support.browser.driver import LISTENING, LOCALES, NewContext, OpenPage, advisor, settle
 
 SWITCHES = (
     *("--no-sandbox", "--disable-gpu", "--disable-background-networking"),

@@ -2,51 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.driver import JAPANESE_FIRST, OpenPage, screens_offered, settle, tab
-from tests.browser.tour import tour
+from tests.support.browser.accessibility import (
+    CUT_OFF,
+    none_in,
+    sideways,
+    violations,
+    wrong_when_narrow,
+)
+from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, screens_offered, settle, tab
+from tests.support.browser.tour import tour
 from tests.support.long_proofs import thinned
 
 pytestmark = pytest.mark.browser
 
-RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa"]
 SPACING = """
 * { line-height: 1.5 !important; letter-spacing: 0.12em !important;
     word-spacing: 0.16em !important; }
 p { margin-bottom: 2em !important; }
 """
-CUT_OFF = """() => [...document.querySelectorAll(".stMain *, .stSidebar[data-collapsed=false] *")]
-  .filter((element) => element.scrollWidth > element.clientWidth + 1 && element.clientWidth > 0
-    && ["visible", "hidden"].includes(getComputedStyle(element).overflowX)
-    && !element.closest("[data-testid=stDataFrame]")  // a table scrolls in a box of its own
-    && element.getBoundingClientRect().left + element.scrollWidth > innerWidth + 1)
-  .map((element) => element.outerHTML.slice(0, 200))"""
 CLIPPED = """() => [...document.querySelectorAll(".stMain *, .stSidebar *")]
   .filter((element) =>
     [...element.childNodes].some((node) => node.nodeType === 3 && node.nodeValue.trim())
     && element.clientHeight > 0 && getComputedStyle(element).overflowY !== "visible"
     && element.scrollHeight > element.clientHeight + 2)
   .map((element) => element.outerHTML.slice(0, 200))"""
-IN_THE_WAY = """() => [...document.querySelectorAll(".stApp *")]
-  .filter((element) => ["sticky", "fixed"].includes(getComputedStyle(element).position)
-    && getComputedStyle(element).visibility === "visible" && element.clientWidth > innerWidth / 2
-    && element.getBoundingClientRect().right > 0 && element.clientHeight > innerHeight / 2)
-  .map((element) => element.outerHTML.slice(0, 200))"""
-
-
-def violations(page: Page) -> list[tuple[str, list[str]]]:
-    # It reads a file without saying the encoding when it is imported, which other runs forbid.
-    from axe_playwright_python.sync_playwright import Axe
-
-    found = Axe().run(page, options={"runOnly": RULES}).response["violations"]
-    return [
-        (violation["id"], [node["html"][:300] for node in violation["nodes"]])
-        for violation in found
-    ]
 
 
 @pytest.mark.parametrize(
@@ -94,11 +76,6 @@ def test_the_advice_can_be_read_on_a_narrow_screen(
     none_in(found)
 
 
-def wrong_when_narrow(page: Page) -> list[str]:
-    found: list[str] = page.evaluate(CUT_OFF) + page.evaluate(IN_THE_WAY)
-    return found + sideways(page)
-
-
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_nothing_is_cut_off_where_the_reader_spaces_the_text(
     open_page: OpenPage, language: str
@@ -107,25 +84,3 @@ def test_nothing_is_cut_off_where_the_reader_spaces_the_text(
     page.add_style_tag(content=SPACING)
     found = {where: page.evaluate(CLIPPED) + sideways(page) for where in tour(page, language)}
     none_in(found)
-
-
-def sideways(page: Page) -> list[str]:
-    """What of the page itself, or of its two halves, can be scrolled sideways."""
-    found: list[str] = page.evaluate(
-        """() => ["html", "body", ".stMain", ".stSidebar[data-collapsed=false] > div"]
-          .filter((name) => {
-            const box = document.querySelector(name);
-            if (!box) return false;
-            box.scrollLeft = 50;
-            const moved = box.scrollLeft > 0;
-            box.scrollLeft = 0;
-            return moved;
-          })"""
-    )
-    return found
-
-
-def none_in(found: Mapping[str, Sequence[object]]) -> None:
-    """Fail with a line for each thing found, and where."""
-    lines = [f"{where}: {fault}" for where, some in found.items() for fault in some]
-    assert not lines, "\n".join(lines)

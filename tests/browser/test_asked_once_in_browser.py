@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from facts.question_bank import by_id
-from tests.browser.driver import design_of, widget
-from tests.browser.user import User
+from tests.support.browser.driver import design_of, widget
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -10,11 +10,11 @@ from playwright.sync_api import expect
 
 from facts.design_file import parse
 from knowledge.text.explanation import problem_text
-from tests.browser.draft_of import draft_of
-from tests.browser.driver import OpenPage, design_of, open_example, outcomes, upload
-from tests.support.bad_input import BAD_INPUT
-from tests.support.hostile_texts import DIRECTION, DRAWING, MARKDOWN, MARKUP
-from tests.support.screen_driver import example
+from tests.support.browser.draft_of import draft_of
+from tests.support.browser.driver import OpenPage, design_of, open_example, outcomes, upload
+from tests.support.inputs.bad_input import BAD_INPUT
+from tests.support.inputs.hostile_texts import DIRECTION, DRAWING, MARKDOWN, MARKUP
+from tests.support.screens.screen_driver import example
 
 pytestmark = pytest.mark.browser
 

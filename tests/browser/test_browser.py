@@ -14,10 +14,9 @@ from facts.design_file import parse
 from facts.question_bank import by_id
 from knowledge.text.catalogue import phrase
 from screens.why.ending import DECISIONS, NOTES, REQUIREMENTS
-from tests.browser.driver import (
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     OWN_NAMES,
-    ROOT,
     OpenPage,
     answer_the_three,
     choose,
@@ -33,7 +32,8 @@ from tests.browser.driver import (
     why,
     widget,
 )
-from tests.support.screen_driver import example
+from tests.support.paths import ROOT
+from tests.support.screens.screen_driver import example
 
 pytestmark = pytest.mark.browser
 

@@ -4,22 +4,12 @@ import pytest
 from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import at_rest, design_of, settle, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.test_inquiry import focused_in
-from tests.support.hospital import DATABASE, FILE, HOSPITAL, SITE
+from tests.support.browser.accessibility import focused_in, violations
+from tests.support.browser.driver import at_rest, design_of, settle, widget
+from tests.support.browser.hospital_page import NARROW, hospital
+from tests.support.designs.hospital import DATABASE, HOSPITAL, SITE
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-
-NARROW = {"width": 1280, "height": 720}
-
-
-def hospital(open_page, language, **options):
-    page = open_page(language, answers=False, **options)
-    widget(page, "welcome").locator("input[type=file]").set_input_files(FILE)
-    expect(widget(page, "cure-apply")).to_be_visible()
-    settle(page)
-    return page
 
 
 @pytest.mark.parametrize(

@@ -7,10 +7,18 @@ from playwright.sync_api import expect
 
 from facts.design_file import write
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import at_rest, design_of, downloaded, options_of, settle, tab, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.test_change_dialog_in_browser import NARROW
-from tests.support.screen_driver import example
+from tests.support.browser.accessibility import violations
+from tests.support.browser.driver import (
+    at_rest,
+    design_of,
+    downloaded,
+    options_of,
+    settle,
+    tab,
+    widget,
+)
+from tests.support.browser.hospital_page import NARROW
+from tests.support.screens.screen_driver import example
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Download, Locator, Page, expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import OpenPage, at_rest, open_example, settle, tab, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.user import User
+from tests.support.browser.accessibility import violations
+from tests.support.browser.driver import OpenPage, at_rest, open_example, settle, tab, widget
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 STEM = "reference-design-2022"

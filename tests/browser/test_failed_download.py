@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from benchmarks.harness import servers
 from knowledge.text.catalogue import phrase
-from tests.browser import driver
+from tests.support.browser import driver
 
 pytestmark = pytest.mark.browser
 FAILING = """

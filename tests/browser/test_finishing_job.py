@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import downloaded, settle, tab, unfold, widget
-from tests.documents.test_own_words import DESIGN
-from tests.support.rationale import chapter, rows
+from tests.support.browser.driver import downloaded, settle, tab, unfold, widget
+from tests.support.designs.authored_design import DESIGN
+from tests.support.outputs.rationale import chapter, rows
 
 pytestmark = pytest.mark.browser
 

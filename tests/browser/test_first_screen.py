@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import (
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     OpenPage,
     confirm_offer,
@@ -19,7 +19,7 @@ from tests.browser.driver import (
     upload,
     widget,
 )
-from tests.browser.user import User
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

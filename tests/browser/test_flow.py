@@ -13,7 +13,7 @@ from knowledge.search.what_if.open_questions import find_open_questions
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.questionnaire.goto_question import css_class_of_widget
 from screens.session.design_edits import Place, unanswered_required_questions
-from tests.browser.driver import (
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     OpenPage,
     at_rest,
@@ -23,7 +23,7 @@ from tests.browser.driver import (
     settle,
     sidebar,
 )
-from tests.support.screen_driver import example
+from tests.support.screens.screen_driver import example
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

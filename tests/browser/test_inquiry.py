@@ -11,7 +11,14 @@ from knowledge.text.search.changes import question_label_with_subject
 from screens.questionnaire.goto_question import css_class_of_widget
 from screens.session.design_edits import Place
 from screens.why.ending import DECISIONS
-from tests.browser.driver import (
+from tests.support.browser.accessibility import (
+    focused_in,
+    none_in,
+    sideways,
+    violations,
+    wrong_when_narrow,
+)
+from tests.support.browser.driver import (
     OpenPage,
     at_rest,
     confirm_offer,
@@ -23,7 +30,6 @@ from tests.browser.driver import (
     why,
     widget,
 )
-from tests.browser.test_accessibility import none_in, sideways, violations, wrong_when_narrow
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -111,14 +117,6 @@ def test_it_is_done_with_the_keyboard_alone(open_page: OpenPage) -> None:
 
 
 TAKE_BACK_CLASS = css_class_of_widget(TAKE_BACK)
-
-
-def focused_in(page: Page, key: str) -> bool:
-    found: bool = page.evaluate(
-        "(name) => Boolean(document.activeElement.closest('.' + CSS.escape(name)))",
-        css_class_of_widget(key),
-    )
-    return found
 
 
 def test_an_answer_behind_a_verdict_leads_to_its_question(open_page: OpenPage) -> None:

@@ -9,8 +9,8 @@ from playwright.sync_api import Page, expect
 
 from facts.question_bank import by_id
 from knowledge.text.catalogue import phrase
-from tests.browser.draft_of import draft_with
-from tests.browser.driver import JAPANESE_FIRST, OpenPage, design_of, settle, widget
+from tests.support.browser.draft_of import draft_with
+from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, design_of, settle, widget
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

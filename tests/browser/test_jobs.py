@@ -7,11 +7,11 @@ from playwright.sync_api import expect
 
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
-from tests.browser.draft_of import draft_with, file_of
-from tests.browser.driver import OWN_NAMES, at_rest, look_at, settle, tab, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.test_methods_screen import open_why, row
-from tests.browser.user import User
+from tests.support.browser.accessibility import violations
+from tests.support.browser.draft_of import draft_with, file_of
+from tests.support.browser.driver import OWN_NAMES, at_rest, look_at, settle, tab, widget
+from tests.support.browser.method_rows import open_why, row
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.open_tab import TABS
-from tests.browser.driver import (
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     OWN_NAMES,
     OpenPage,
@@ -20,7 +20,7 @@ from tests.browser.driver import (
     tab,
     widget,
 )
-from tests.browser.tour import EXAMPLE
+from tests.support.browser.tour import EXAMPLE
 from tests.support.long_proofs import thinned
 
 pytestmark = pytest.mark.browser

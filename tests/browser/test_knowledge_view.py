@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import JAPANESE_FIRST, open_example, settle, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.user import User
+from tests.support.browser.accessibility import violations
+from tests.support.browser.driver import JAPANESE_FIRST, open_example, settle, widget
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.parametrize("language", JAPANESE_FIRST)]
 

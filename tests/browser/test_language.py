@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from knowledge.guidance import guidance, sources
 from knowledge.text.catalogue import LANGUAGES, phrase, wording_catalogue
-from tests.browser.driver import (
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     OWN_NAMES,
     OpenPage,
@@ -21,7 +21,7 @@ from tests.browser.driver import (
     unfold,
     widget,
 )
-from tests.browser.tour import tour
+from tests.support.browser.tour import tour
 
 pytestmark = pytest.mark.browser
 

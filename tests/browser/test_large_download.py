@@ -3,9 +3,9 @@
 import pytest
 
 from facts.design_file import write
-from tests.browser import driver
-from tests.browser.user import User
-from tests.jobs.starts import padded_design
+from tests.support.browser import driver
+from tests.support.browser.user import User
+from tests.support.jobs.starts import padded_design
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -4,9 +4,9 @@ import pytest
 from playwright.sync_api import expect
 
 from facts.planned.values import answers_of_today, planned_values_by_question
-from tests.browser.driver import confirm_offer, design_of, downloaded, settle, tab, widget
-from tests.support.cures import text_of
-from tests.support.screen_driver import plain
+from tests.support.browser.driver import confirm_offer, design_of, downloaded, settle, tab, widget
+from tests.support.jobs.cures import text_of
+from tests.support.screens.screen_driver import plain
 
 pytestmark = pytest.mark.browser
 

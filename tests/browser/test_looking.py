@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 from knowledge.tables.typical_sizes import COMMON
 from screens.results.overview.answer_rows import ROWS
 from screens.session.open_tab import STEPS, TAB_OF
-from tests.browser import driver
-from tests.browser.user import User
+from tests.support.browser import driver
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

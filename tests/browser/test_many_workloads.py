@@ -10,8 +10,8 @@ from playwright.sync_api import Locator, Page, expect
 
 from facts.design import Design
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.browser.driver import OpenPage, at_rest, design_of, open_example, settle, tab
-from tests.support.screen_driver import example
+from tests.support.browser.driver import OpenPage, at_rest, design_of, open_example, settle, tab
+from tests.support.screens.screen_driver import example
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from markdown_it import MarkdownIt
 
-from tests.browser.driver import JAPANESE_FIRST, OpenPage, downloaded, open_example
+from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, downloaded, open_example
 
 pytestmark = pytest.mark.browser
 WIDTHS = "images => Promise.all(images.map(image => image.decode().then(() => image.naturalWidth)))"

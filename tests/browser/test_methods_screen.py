@@ -10,28 +10,15 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.polite import to_polite_japanese
 from knowledge.text.search.method_reasons import COMBINING
 from screens.session.open_tab import SITE_LOSS
-from tests.browser.draft_of import file_of
-from tests.browser.driver import JAPANESE_FIRST, confirm_offer, unfold, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.user import User
+from tests.support.browser.accessibility import violations
+from tests.support.browser.draft_of import file_of
+from tests.support.browser.driver import JAPANESE_FIRST, confirm_offer, unfold, widget
+from tests.support.browser.method_rows import open_why, opened_row, row
+from tests.support.browser.user import User
 from tests.support.long_proofs import thinned
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 DISKS = {"2012": ("iscsi", "virtual-fibre-channel", "smb3"), "2025": ("iscsi", "vhd-set")}
-
-
-def row(user, name, event, method):
-    opener = widget(user.page, f"method-open\n{name}\n{event}\n{method}")
-    return user.page.locator('[class*="st-key-method-row-"]').filter(has=opener)
-
-
-def open_why(user):
-    user.click(user.page.get_by_role("tab", name=user.text("tabs.why"), exact=True))
-
-
-def opened_row(user, name, event, method):
-    user.press(f"method-open\n{name}\n{event}\n{method}")
-    return row(user, name, event, method)
 
 
 @pytest.mark.parametrize("release", thinned(["2012", "2025"], 2))

@@ -16,15 +16,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.browser.draft_of import (
-    NAME,
-    draft_of,
-    draft_with,
-    drafts_in,
-    file_of,
-    until,
-)
-from tests.browser.driver import (
+from tests.support.browser.draft_of import NAME, draft_of, draft_with, drafts_in, file_of, until
+from tests.support.browser.driver import (
     LOCALES,
     NewContext,
     OpenPage,
@@ -37,15 +30,15 @@ from tests.browser.driver import (
     settle,
     sidebar,
 )
-from tests.browser.kept_browser import (
+from tests.support.browser.kept_browser import (
     KeptBrowser,
     answer_quickly,
     killed_server,
     shows,
     takes_clicks,
 )
-from tests.browser.other_version import slow_version, slowly_restoring_version
-from tests.support.screen_driver import example
+from tests.support.browser.other_version import slow_version, slowly_restoring_version
+from tests.support.screens.screen_driver import example
 
 pytestmark = pytest.mark.browser
 

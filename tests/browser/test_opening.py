@@ -14,8 +14,8 @@ from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import blank_design
 from screens.session.open_design import EXAMPLES
-from tests.browser.draft_of import drafts_in, until
-from tests.browser.driver import (
+from tests.support.browser.draft_of import drafts_in, until
+from tests.support.browser.driver import (
     LOCALES,
     NewContext,
     OpenPage,
@@ -29,7 +29,7 @@ from tests.browser.driver import (
     popover,
     settle,
 )
-from tests.support.screen_driver import example
+from tests.support.screens.screen_driver import example
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -10,8 +10,8 @@ from playwright.sync_api import Page, expect
 
 from facts.question_bank import by_id
 from knowledge.text.catalogue import phrase
-from tests.browser.draft_of import drafts_in, file_of
-from tests.browser.driver import (
+from tests.support.browser.draft_of import drafts_in, file_of
+from tests.support.browser.driver import (
     JAPANESE_FIRST,
     LOCALES,
     NewContext,
@@ -20,9 +20,9 @@ from tests.browser.driver import (
     settle,
     sidebar,
 )
-from tests.browser.kept_browser import KilledServer, field_of, killed_server, takes_clicks
-from tests.browser.other_version import GONE, next_version
-from tests.support.screen_driver import example
+from tests.support.browser.kept_browser import KilledServer, field_of, killed_server, takes_clicks
+from tests.support.browser.other_version import GONE, next_version
+from tests.support.screens.screen_driver import example
 
 pytestmark = pytest.mark.browser
 

@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.driver import confirm_offer, design_of, settle, widget
-from tests.jobs.starts import FOLDER, stored_design
+from tests.support.browser.driver import confirm_offer, design_of, settle, widget
+from tests.support.jobs.starts import FOLDER, stored_design
 
 pytestmark = pytest.mark.browser
 

@@ -14,8 +14,8 @@ from playwright.sync_api import Page, WebSocket, expect
 
 from facts.question_bank import by_id, questions
 from knowledge.text.catalogue import phrase
-from tests.browser.draft_of import draft_of
-from tests.browser.driver import (
+from tests.support.browser.draft_of import draft_of
+from tests.support.browser.driver import (
     LOCALES,
     NewContext,
     answer_the_three,
@@ -27,7 +27,7 @@ from tests.browser.driver import (
     upload,
     widget,
 )
-from tests.browser.watched_server import FAILING, WatchedServer, watched_server
+from tests.support.browser.watched_server import FAILING, WatchedServer, watched_server
 
 pytestmark = pytest.mark.browser
 

@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import duration_text
-from tests.browser.driver import tab, widget
-from tests.browser.user import User
+from tests.support.browser.driver import tab, widget
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -8,11 +8,11 @@ from playwright.sync_api import expect
 
 from facts.design_file import parse
 from knowledge.text.catalogue import phrase
-from tests.browser.draft_of import file_of
-from tests.browser.driver import at_rest, tab, widget
-from tests.browser.test_accessibility import violations
-from tests.browser.user import User
-from tests.support.rationale import rows
+from tests.support.browser.accessibility import violations
+from tests.support.browser.draft_of import file_of
+from tests.support.browser.driver import at_rest, tab, widget
+from tests.support.browser.user import User
+from tests.support.outputs.rationale import rows
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 

@@ -3,10 +3,10 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.driver import at_rest, design_of, widget
-from tests.browser.test_change_dialog_in_browser import hospital
-from tests.browser.user import User
-from tests.support.hospital import SITE
+from tests.support.browser.driver import at_rest, design_of, widget
+from tests.support.browser.hospital_page import hospital
+from tests.support.browser.user import User
+from tests.support.designs.hospital import SITE
 
 pytestmark = pytest.mark.browser
 

@@ -10,8 +10,9 @@ from playwright.sync_api import expect
 from benchmarks.harness import servers
 from facts.design_file import parse
 from facts.question_bank import by_id
-from tests.browser.driver import ROOT, choose, design_of, field_of, settle, tab, upload, widget
-from tests.browser.kept_browser import shows, takes_clicks
+from tests.support.browser.driver import choose, design_of, field_of, settle, tab, upload, widget
+from tests.support.browser.kept_browser import shows, takes_clicks
+from tests.support.paths import ROOT
 
 pytestmark = [
     pytest.mark.browser,

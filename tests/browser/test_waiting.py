@@ -7,7 +7,7 @@ from benchmarks.estates import alike
 from benchmarks.harness import servers
 from facts.design_file import write
 from knowledge.text.catalogue import phrase
-from tests.browser import driver
+from tests.support.browser import driver
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 ENDLESS = """

@@ -6,7 +6,8 @@ from playwright.sync_api import expect
 from knowledge.text.catalogue import phrase
 from screens.session.open_tab import SITE_LOSS
 from screens.why.ending import NOTES, REQUIREMENTS
-from tests.browser.driver import (
+from tests.support.browser.accessibility import sideways, violations
+from tests.support.browser.driver import (
     confirm_offer,
     design_of,
     open_example,
@@ -18,9 +19,8 @@ from tests.browser.driver import (
     why,
     widget,
 )
-from tests.browser.test_accessibility import sideways, violations
-from tests.browser.test_methods_screen import opened_row
-from tests.browser.user import User
+from tests.support.browser.method_rows import opened_row
+from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 NARROW = {"width": 1280, "height": 800}

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from knowledge.text.catalogue import phrase
-from tests.browser.driver import at_rest, open_example, screens_offered, tab, widget
+from tests.support.browser.driver import at_rest, open_example, screens_offered, tab, widget
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 CLIPPED = """() => [...document.querySelectorAll(

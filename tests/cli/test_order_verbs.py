@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from facts.design_file import load, parse, write
-from tests.support.edited_workbook import EditedWorkbook, Formula
-from tests.support.workbook_cells import cells_of
+from tests.support.inputs.edited_workbook import EditedWorkbook, Formula
+from tests.support.outputs.workbook_cells import cells_of
 
 
 def quote(run, price, language="en"):

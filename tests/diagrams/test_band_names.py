@@ -5,9 +5,9 @@ import pytest
 from diagrams.picture.content.words import Words
 from diagrams.picture.layout.slots import band_names_in_one_or_two_lines
 from diagrams.picture.picture import Picture
+from tests.support.designs.pictured_designs import REPLICA, SIZE
 from tests.support.each import each
-from tests.support.picture_checks import assessed, outline, parts, words, words_of
-from tests.support.pictured_designs import REPLICA, SIZE
+from tests.support.outputs.picture_checks import assessed, outline, parts, words, words_of
 
 HOSTS = "host_release: 2025, host_cores: 32, host_memory: 400, shared_storage: {iscsi: yes}"
 LONG = [f"Add-on {number} of the sales and marketing team" for number in range(12)]

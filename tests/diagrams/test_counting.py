@@ -4,7 +4,7 @@ import random
 
 from diagrams.picture.picture import Picture
 from tests.support.each import each
-from tests.support.picture_checks import assessed, check, words
+from tests.support.outputs.picture_checks import assessed, check, words
 
 SITE = "{name: Tokyo, host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}}"
 

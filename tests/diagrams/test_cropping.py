@@ -11,7 +11,7 @@ from diagrams.cropping import crop_empty_horizontal_stripes
 from diagrams.views import VIEWS
 from documents.handover.word.rationale import rationale_docx
 from tests.support.each import each
-from tests.support.picture_checks import check_geometry
+from tests.support.outputs.picture_checks import check_geometry
 from tests.support.random_systems import random_advice
 
 

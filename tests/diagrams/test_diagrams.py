@@ -23,7 +23,7 @@ from facts.design import Design
 from facts.visible_text import spell_out_invisible_characters
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.drawn_designs import AS_OF, SVG, designs, protected_design
+from tests.support.designs.drawn_designs import AS_OF, SVG, designs, protected_design
 from tests.support.long_proofs import examples
 from tests.support.random_designs import random_design
 

@@ -13,7 +13,7 @@ from knowledge.advice import Advice
 from knowledge.estate.assessment.of_advice import drill
 from knowledge.reasoning.advisor import advise
 from tests.support.random_designs import random_design
-from tests.support.screen_driver import example
+from tests.support.screens.screen_driver import example
 
 AS_OF = "2026-12-22"
 STRETCHED = """

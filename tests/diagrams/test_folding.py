@@ -5,8 +5,8 @@ from functools import cache
 from diagrams.picture.content.merged_bands import band_groupings_from_fine_to_coarse
 from diagrams.picture.picture import Picture
 from knowledge.briefing.systems import replication_partner
-from tests.support.picture_checks import assessed, check, check_geometry, words
-from tests.support.pictured_designs import REPLICA, SIZE
+from tests.support.designs.pictured_designs import REPLICA, SIZE
+from tests.support.outputs.picture_checks import assessed, check, check_geometry, words
 
 HOSTS = "host_release: 2025, host_cores: 32, host_memory: 400, shared_storage: {iscsi: yes}"
 AD = f"{{name: Logon, site: Works, product: ad-domain-controller, instances: 2, {SIZE}}}"

@@ -6,10 +6,10 @@ from diagrams.picture.picture import Picture
 from facts.sections.prices import Kind
 from hyperv_ha_advisor import assess
 from knowledge.estate.assessment.evaluate import Assessment, assessment_of
-from tests.support.choosing import released
-from tests.support.cures import advice_on, after_first_cure, text_of
-from tests.support.picture_checks import assessed, check, words
-from tests.support.pictured_designs import DESIGNS, REPLICA, SIZE
+from tests.support.designs.pictured_designs import DESIGNS, REPLICA, SIZE
+from tests.support.jobs.choosing import released
+from tests.support.jobs.cures import advice_on, after_first_cure, text_of
+from tests.support.outputs.picture_checks import assessed, check, words
 
 
 def two_sites(link: str = "replica_mbps: 100", main: str = "") -> Assessment:

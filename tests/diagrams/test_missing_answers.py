@@ -6,7 +6,7 @@ from knowledge.briefing.failures.played import simulate_single_failure, worst_st
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.search.proposals.variants import recommended
-from tests.support.stated_designs import AS_OF, advice_on
+from tests.support.designs.stated_designs import AS_OF, advice_on
 
 VIRTUAL_SAN = """
 schema: 1

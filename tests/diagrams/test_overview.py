@@ -13,12 +13,12 @@ from documents.handover.slides.deck import slide_deck_pptx
 from facts.design_file import parse
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
-from tests.documents.test_slides import texts
+from tests.support.designs.pictured_designs import REPLICA, SIZE
 from tests.support.each import each
-from tests.support.picture_checks import assessed, check, parts, words
-from tests.support.pictured_designs import REPLICA, SIZE
+from tests.support.knowledge.scenario_files import AS_OF
+from tests.support.outputs.picture_checks import assessed, check, parts, words
+from tests.support.outputs.slide_shapes import texts
 from tests.support.random_platforms import random_platforms
-from tests.support.scenario_files import AS_OF
 
 HOSTS = "host_release: 2025, host_cores: 32, host_memory: 400, shared_storage: {iscsi: yes}"
 CONTROLLERS = "product: ad-domain-controller, instances: 2"

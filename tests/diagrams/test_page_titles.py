@@ -5,8 +5,8 @@ import re
 import pytest
 
 from diagrams.picture.picture import Picture
-from tests.support.picture_checks import assessed, words
-from tests.support.pictured_designs import DESIGNS, REPLICA, SIZE
+from tests.support.designs.pictured_designs import DESIGNS, REPLICA, SIZE
+from tests.support.outputs.picture_checks import assessed, words
 
 HOSTS = "host_release: 2025, host_count: 2, shared_storage: {s2d: yes}"
 

@@ -14,22 +14,16 @@ from facts.design_file import load, parse
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
+from tests.support.designs.pictured_designs import DESIGNS
+from tests.support.designs.site_graphs import random_copying
 from tests.support.each import each
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.knowledge.scenario_files import AS_OF, advice_for, scenarios
 from tests.support.large_design import large_design
-from tests.support.picture_checks import (
-    assessed,
-    check,
-    check_geometry,
-    parts,
-    words,
-)
-from tests.support.pictured_designs import DESIGNS
+from tests.support.outputs.picture_checks import assessed, check, check_geometry, parts, words
 from tests.support.random_designs import random_design
 from tests.support.random_platforms import random_platforms
 from tests.support.random_systems import random_advice
-from tests.support.scenario_files import AS_OF, advice_for, scenarios
-from tests.support.site_graphs import random_copying
 
 EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
 SVG = "{http://www.w3.org/2000/svg}"

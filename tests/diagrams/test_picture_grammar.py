@@ -11,10 +11,18 @@ from diagrams.views import cached_picture_of_advice
 from documents.chapters.page_one.topology import fenced_mermaid_flowchart
 from documents.handover.drawio import drawio_xml
 from documents.handover.slides.shapes import draw_canvas_on_slide
-from tests.support.branch_design import SIZE, branches
+from tests.support.designs.branch_design import SIZE, branches
+from tests.support.designs.pictured_designs import DESIGNS, REPLICA
 from tests.support.example_advice import advised
-from tests.support.picture_checks import assessed, check, inside, outline, parts, words, words_of
-from tests.support.pictured_designs import DESIGNS, REPLICA
+from tests.support.outputs.picture_checks import (
+    assessed,
+    check,
+    inside,
+    outline,
+    parts,
+    words,
+    words_of,
+)
 from tests.support.random_systems import random_advice
 
 MAIN = "name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"

@@ -3,8 +3,8 @@
 import pytest
 
 from diagrams.picture.picture import Picture
-from tests.support.picture_checks import assessed, check, words
-from tests.support.pictured_designs import SIZE
+from tests.support.designs.pictured_designs import SIZE
+from tests.support.outputs.picture_checks import assessed, check, words
 
 
 @pytest.mark.parametrize("kind", ["s2d", "iscsi", "fc-san"])

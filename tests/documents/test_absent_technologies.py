@@ -5,7 +5,7 @@ import pytest
 from documents.report import report
 from facts.design_file import parse
 from knowledge.search.proposals.variants import recommended
-from tests.support.rationale import chapter, decisions, rows
+from tests.support.outputs.rationale import chapter, decisions, rows
 
 TWO_PLACES = """\
 sites:

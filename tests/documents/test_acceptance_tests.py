@@ -14,9 +14,9 @@ from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.estate.failures import failure_label
 from tests.support.example_advice import AS_OF, advised
-from tests.support.filled_sheet import design_advice
+from tests.support.inputs.filled_sheet import design_advice
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design
-from tests.support.workbook_cells import cells_of
 
 SITE, TRIAL, PROCEDURE, EXPECTED, ALLOWED = range(1, 6)
 

@@ -16,7 +16,7 @@ from facts.question_bank import ENTITIES, NO_LIMIT, PROPOSE, UNKNOWN, by_id, que
 from hyperv_ha_advisor import assess
 from knowledge.estate.planning.set_aside import ignored_answers_of_design
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.allowed_values import allowed, asking
+from tests.support.inputs.allowed_values import allowed, asking
 
 AS_OF = "2026-12-28"
 

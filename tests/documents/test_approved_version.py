@@ -38,7 +38,7 @@ NOT_YET, MISS = "Accepted, not yet in the design", "missed-d81c8525"
 
 
 def path_of(name):
-    return TESTS / "released_1_6" / f"{name}.signed.yaml"
+    return TESTS / "released/1.6" / f"{name}.signed.yaml"
 
 
 def reopened(design):
@@ -131,7 +131,7 @@ def test_nothing_is_claimed_about_conditions_that_were_not_recorded():
 
 
 @pytest.mark.parametrize(
-    "path", sorted(TESTS.glob("released_1_7/*.signed.yaml")), ids=lambda path: path.stem
+    "path", sorted(TESTS.glob("released/1.7/*.signed.yaml")), ids=lambda path: path.stem
 )
 def test_a_signature_of_1_7_has_nothing_left_open_and_is_written_as_it_was(path):
     design = load(path).design

@@ -11,7 +11,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.briefing.assumptions import assumption_text
 from tests.support.finished_designs import finished
-from tests.support.rationale import chapter
+from tests.support.outputs.rationale import chapter
 
 DESIGN = """
 schema: 1

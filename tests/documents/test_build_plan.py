@@ -38,8 +38,8 @@ from knowledge.reasoning.advisor import advise
 from knowledge.reference.applied_records import BUILD_ORDER
 from knowledge.text.catalogue import LANGUAGES, wording_catalogue
 from tests.support.example_advice import AS_OF, advised
-from tests.support.filled_sheet import DESIGNS, design_advice
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.filled_sheet import DESIGNS, design_advice
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
 from tests.support.random_designs import random_design
 
 PARSER = Parser(Language(tree_sitter_powershell.language()))

@@ -15,8 +15,8 @@ from documents.chapters import figures
 from documents.report import appendices
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.drawn_designs import AS_OF, estate
-from tests.support.screen_driver import example
+from tests.support.designs.drawn_designs import AS_OF, estate
+from tests.support.screens.screen_driver import example
 
 NOTICE = "diagrams/png-notice.txt"
 

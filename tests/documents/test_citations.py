@@ -6,7 +6,7 @@ from documents.writing.context import Citations
 from knowledge.guidance import Citation, guidance, sources
 from knowledge.text.explanation import noted_text
 from knowledge.text.sentences import insert_before_final_full_stop
-from tests.support.scenario_files import advice_for
+from tests.support.knowledge.scenario_files import advice_for
 
 PUBLISHED = replace(
     guidance()["sql-write-order-flag"],

@@ -11,7 +11,7 @@ from facts.design_file import parse
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.assessment.required_failures import failures_required_to_survive
 from knowledge.reasoning.advisor import advise
-from tests.support.workbook_cells import cells_of
+from tests.support.outputs.workbook_cells import cells_of
 
 DESIGN = parse("""
 schema: 1

@@ -7,8 +7,8 @@ import pytest
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, load, report
 from knowledge.text.search.plan import plan_rows
-from tests.support.rationale import chapter, rows
-from tests.support.sized_designs import AS_OF
+from tests.support.designs.sized_designs import AS_OF
+from tests.support.outputs.rationale import chapter, rows
 
 HQ = "{name: HQ, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}"
 

@@ -9,8 +9,8 @@ from hyperv_ha_advisor import assess, report
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.text.catalogue import wording_catalogue
 from knowledge.text.estate.order import MINOR_KINDS
-from tests.support.choosing import released
-from tests.support.rationale import chapter, rows
+from tests.support.jobs.choosing import released
+from tests.support.outputs.rationale import chapter, rows
 
 MINUS = "\N{MINUS SIGN}"
 

@@ -12,7 +12,7 @@ from documents.handover.parameters.reading import read_parameter_sheet
 from documents.handover.parameters.sheet import parameter_sheet_xlsx
 from facts.design_file import parse
 from knowledge.reasoning.advisor import advise
-from tests.support.edited_workbook import RELEASED, EditedWorkbook, Formula
+from tests.support.inputs.edited_workbook import RELEASED, EditedWorkbook, Formula
 
 FIRST, SECOND = ("Main", "host-name", "1"), ("Main", "host-name", "2")
 

@@ -10,8 +10,8 @@ from documents.handover.questionnaire.reading import read_questionnaire
 from documents.handover.questionnaire.workbook import questionnaire_workbook
 from facts.design_file import load, parse, write
 from facts.sections.machines import Machine
-from tests.support.edited_workbook import RELEASED, EditedWorkbook, Formatted, Formula
-from tests.support.screen_driver import opened
+from tests.support.inputs.edited_workbook import RELEASED, EditedWorkbook, Formatted, Formula
+from tests.support.screens.screen_driver import opened
 
 pytestmark = pytest.mark.sweep
 

@@ -19,7 +19,7 @@ from knowledge.estate.assessment.utilisation import percent_used_before_growth
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.estate.machine_sets import system_names_with_vm_counts
 from tests.support.finished_designs import finished
-from tests.support.rationale import chapter, order, rows
+from tests.support.outputs.rationale import chapter, order, rows
 
 HOSTS = "host_release: 2022, host_cores: 16, host_memory: 200"
 DESIGN = """

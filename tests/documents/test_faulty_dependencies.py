@@ -8,7 +8,7 @@ from documents.handover.questionnaire.reading import read_questionnaire
 from documents.handover.questionnaire.workbook import questionnaire_workbook
 from facts.design_file import parse, write
 from facts.versions.design_migration import recover_design_from_other_version
-from tests.knowledge.test_compare import one_site
+from tests.support.designs.one_site import one_site
 
 
 @pytest.mark.sweep_repeats

@@ -21,11 +21,11 @@ from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.estate.assessment import duration_range_text
 from knowledge.text.search.proposals import descriptive_variant_name
 from knowledge.text.sentences import capitalise_first_letter
-from tests.documents.test_report import SITE, advised
-from tests.documents.test_report_topics import dangling
+from tests.support.designs.report_designs import SITE, advised
 from tests.support.example_advice import AS_OF, designed
-from tests.support.rationale import decisions, happens
-from tests.support.scenario_files import advice_for, scenarios
+from tests.support.knowledge.scenario_files import advice_for, scenarios
+from tests.support.outputs.cross_references import dangling
+from tests.support.outputs.rationale import decisions, happens
 
 pytestmark = pytest.mark.sweep
 

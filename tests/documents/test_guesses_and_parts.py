@@ -22,9 +22,9 @@ from knowledge.reasoning.advisor import advise
 from knowledge.tables.typical_sizes import size_questions_still_at_preset
 from screens.session.design_edits import Place, blank_design, with_answers_at_place
 from screens.session.role_edits import with_new_workload_for_product
-from tests.support.design_chapters import settings
-from tests.support.picture_checks import check
-from tests.support.rationale import chapter, misses, rows
+from tests.support.outputs.design_chapters import settings
+from tests.support.outputs.picture_checks import check
+from tests.support.outputs.rationale import chapter, misses, rows
 
 AS_OF = "2026-12-30"
 SITE = {"host_release": "2025", "host_count": 3, "shared_storage.iscsi": "yes"}

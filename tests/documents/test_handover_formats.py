@@ -24,7 +24,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.explain.obstacles import parent_option_may_be_chosen
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.support.example_advice import AS_OF, advised, designed
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
 from tests.support.random_designs import random_design
 
 REFERENCE, PLANNED = "reference-design-2022", "planned-networks-2022"

@@ -17,11 +17,11 @@ from documents.writing.markdown import escape
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.verdicts import FIRM
-from tests.support.example_advice import ROOT
-from tests.support.filled_sheet import design_advice
 from tests.support.finished_designs import finished
+from tests.support.inputs.filled_sheet import design_advice
+from tests.support.outputs.workbook_cells import cells_of
+from tests.support.paths import ROOT
 from tests.support.random_designs import random_design
-from tests.support.workbook_cells import cells_of
 
 AS_OF = "2027-01-02"
 DESIGNS = Path(__file__).with_name("handover_designs")

@@ -41,8 +41,8 @@ from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS
-from tests.support.screen_driver import markdown, opened
+from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS
+from tests.support.screens.screen_driver import markdown, opened
 
 pytestmark = pytest.mark.sweep
 

@@ -21,7 +21,9 @@ from facts.design import Design, Entity
 from facts.design_file import parse
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.documents.test_report import AS_OF, HOSTILE, example
+from tests.support.designs.odd_names import HOSTILE
+from tests.support.example_advice import AS_OF
+from tests.support.example_advice import advised as example
 
 pytestmark = pytest.mark.skipif(
     not rendering.can_render_japanese_in_png(), reason="needs a Japanese font"

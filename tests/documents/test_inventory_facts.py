@@ -9,7 +9,7 @@ from knowledge.estate.planning.leaving_vsphere import plan_vsphere_migration
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.workbooks import workbook
+from tests.support.inputs.workbooks import workbook
 
 AS_OF = "2026-12-22"
 RANGE, W2022 = "Microsoft Windows Server 2016 or later (64-bit)", "Windows Server 2022"

@@ -19,7 +19,7 @@ from facts.inventory.cells.products import (
 from facts.inventory.cells.system_names import customer_system_name_by_purpose
 from facts.inventory.scope import bring_back, leave_out
 from knowledge.reasoning.advisor import advise
-from tests.support.rationale import rows
+from tests.support.outputs.rationale import rows
 
 LISTS = Path(__file__).parents[1] / "facts" / "inventories"
 FILE = Path("design.yaml")

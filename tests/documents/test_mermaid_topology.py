@@ -20,11 +20,14 @@ from facts.design import Design, Entity
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.documents.test_report import AS_OF, HOSTILE, example
-from tests.support.scenario_files import advice_for, scenarios
+from tests.support.designs.odd_names import HOSTILE
+from tests.support.example_advice import AS_OF
+from tests.support.example_advice import advised as example
+from tests.support.knowledge.scenario_files import advice_for, scenarios
+from tests.support.paths import ROOT
 
 PARSER = Path(__file__).parents[2] / ".venv-mermaid"
-SCRIPT = Path(__file__).parents[1] / "support" / "parse_mermaid.mjs"
+SCRIPT = ROOT / "tests/support/outputs/parse_mermaid.mjs"
 NAMES = [*HOSTILE, "end", 'a"] --> b["', "%%{init: {}}%%", "```", "direction TB", "本社 #1;"]
 NAMES[:0] = ["1. a", "- a", "_a_ b_c", "www.a.com", "fa:fa-car", "style a: #f;"]
 

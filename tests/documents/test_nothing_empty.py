@@ -6,9 +6,10 @@ import pytest
 
 from documents.report import report
 from knowledge.text.catalogue import phrase
-from tests.documents.test_report import SITE, advised, example
+from tests.support.designs.report_designs import SITE, advised
+from tests.support.example_advice import advised as example
+from tests.support.outputs.rationale import chapter, rows, tables
 from tests.support.random_systems import random_advice
-from tests.support.rationale import chapter, rows, tables
 
 SYSTEM = "  - {name: %s, site: S, product: other, memory: 8, processors: 2, disk_gb: 90%s}\n"
 

@@ -7,8 +7,8 @@ from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.change_preview import preview_change
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
-from tests.support.choosing import about, taken
-from tests.support.rationale import rows
+from tests.support.jobs.choosing import about, taken
+from tests.support.outputs.rationale import rows
 
 pytestmark = pytest.mark.sweep
 RISK = "Backups are lost with the site"

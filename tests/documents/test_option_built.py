@@ -14,11 +14,11 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import option_label
+from tests.support.designs.sized_designs import sized_design
 from tests.support.long_proofs import thinned
+from tests.support.outputs.rationale import chapter
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design, unknown_at, unknown_places
-from tests.support.rationale import chapter
-from tests.support.sized_designs import sized_design
-from tests.support.workbook_cells import cells_of
 
 DATE = "2026-11-22"
 TOPICS = ("guest_layer", "host_layer", "second_copy")

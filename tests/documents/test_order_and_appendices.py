@@ -7,8 +7,8 @@ import pytest
 from documents.report import appendices, engineer_notes, report
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.text.estate.order import order_tables_by_site
-from tests.documents.test_rationale_of_estates import proposed
-from tests.support.rationale import chapter, order, rows
+from tests.support.designs.report_designs import proposed
+from tests.support.outputs.rationale import chapter, order, rows
 
 SIZE = "memory: 16, processors: 2, disk_gb: 300"
 DEPOTS = ("Cardiff", "Exeter")

@@ -22,7 +22,7 @@ from knowledge.text.estate.cables import new_part_title
 from knowledge.text.estate.order_lines import worded_order_items
 from knowledge.text.explanation import duration_text
 from tests.support.finished_designs import finished
-from tests.support.workbook_cells import cells_of
+from tests.support.outputs.workbook_cells import cells_of
 
 SIZE = {"site": "Port", "tier": "Gold", "processors": 2, "memory": 8, "disk_gb": 200}
 DIRECTORY = {"name": "Directory", "product": "ad-domain-controller"}

@@ -23,9 +23,9 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from tests.support.finished_designs import finished
 from tests.support.long_proofs import thinned
+from tests.support.outputs.rationale import chapter
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design
-from tests.support.rationale import chapter
-from tests.support.workbook_cells import cells_of
 
 DATE = "2026-11-22"
 SITE = "{name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}"

@@ -28,27 +28,13 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.search.comparison.signing import changes_since_signing, signed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
+from tests.support.designs.authored_design import DESIGN
 from tests.support.each import each
 from tests.support.finished_designs import finished
+from tests.support.outputs.rationale import chapter, decisions, rows, shown_text, tables
 from tests.support.random_systems import random_systems
-from tests.support.rationale import chapter, decisions, rows, shown_text, tables
 
 AS_OF = "2026-12-30"
-DESIGN = """\
-schema: 1
-author: A. Sato
-reviewer: B. Ito
-sites:
-- {name: Main, host_release: 2025, host_count: 3, host_cores: 32, host_memory: 256,
-   shared_storage: {s2d: yes}, local_controller: outside}
-workloads:
-- {name: DB, site: Main, product: sql-server, deployment: ag, processors: 4, memory: 32,
-   disk_gb: 200, tolerated: {outage: 10 min}}
-- {name: ERP, site: Main, product: other, processors: 2, memory: 8, disk_gb: 100,
-   guest_system: 2016, tolerated: {outage: 1 h}}
-- {name: Mail, site: Main, product: exchange, deployment: standalone, processors: 4, memory: 32,
-   disk_gb: 200}
-"""
 MARKUP = '=SUM(A1) | **b** <img src=x> [a](http://x.test) `c` {0} $x$ & "q"'
 
 

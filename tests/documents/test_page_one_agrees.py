@@ -35,9 +35,9 @@ from knowledge.text.estate.assessment import (
     subject_names_of_rows,
 )
 from knowledge.text.estate.machine_sets import name_for_vms_of_workloads
-from tests.support.failure_table import check_cells, check_table
+from tests.support.outputs.failure_table import check_cells, check_table
+from tests.support.outputs.rationale import tables
 from tests.support.random_systems import random_advice
-from tests.support.rationale import tables
 
 pytestmark = pytest.mark.sweep
 

@@ -10,7 +10,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from tests.support.finished_designs import finished
-from tests.support.rationale import chapter, happens, misses, recommended_changes
+from tests.support.outputs.rationale import chapter, happens, misses, recommended_changes
 
 CLUSTER = "name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}"
 APP = "name: APP, site: Main, product: other"

@@ -22,12 +22,12 @@ from knowledge.advice import Advice
 from knowledge.estate.exit_codes import UNUSABLE_INPUT
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.edited_workbook import RELEASED
 from tests.support.example_advice import AS_OF, advised
-from tests.support.filled_sheet import Filler, design_advice, filled, read_filled, usual
+from tests.support.inputs.edited_workbook import RELEASED
+from tests.support.inputs.filled_sheet import Filler, design_advice, filled, read_filled, usual
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design
-from tests.support.screen_driver import EXAMPLES as PATHS
-from tests.support.workbook_cells import cells_of
+from tests.support.screens.screen_driver import EXAMPLES as PATHS
 
 REFERENCE = "reference-design-2022"
 BY_HAND = {"MediaType", "FrequencySec"}

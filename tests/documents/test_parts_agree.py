@@ -8,7 +8,7 @@ from documents.report import report
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from tests.support.finished_designs import finished
-from tests.support.rationale import chapter, rows
+from tests.support.outputs.rationale import chapter, rows
 
 AS_OF = "2027-01-01"
 SIZE = {"site": "Kobe", "processors": 4, "memory": 16, "disk_gb": 200}

@@ -11,7 +11,7 @@ from hyperv_ha_advisor import assess, choose, load, report
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.reasoning import advisor
 from knowledge.text.search.plan import plan_outcome_sentence, plan_rows
-from tests.support import rationale
+from tests.support.outputs import rationale
 
 HERE = Path(__file__).parent
 

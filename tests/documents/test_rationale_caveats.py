@@ -12,10 +12,10 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import duration_range_text
-from tests.documents.test_rationale_facts import CLUSTER, SIZE
-from tests.documents.test_report import SITE, advised, example
+from tests.support.designs.report_designs import CLUSTER, SITE, SIZE, advised
 from tests.support.example_advice import AS_OF
-from tests.support.rationale import chapter, rows
+from tests.support.example_advice import advised as example
+from tests.support.outputs.rationale import chapter, rows
 
 pytestmark = pytest.mark.sweep
 

@@ -11,15 +11,14 @@ from facts.sections.left_out import LeftOut
 from facts.sections.machines import Machine
 from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import adopted, recommended, variants_of
-from tests.documents.test_report import SITE, advised, example
+from tests.support.designs.report_designs import CLUSTER, SITE, SIZE, advised
 from tests.support.example_advice import AS_OF
-from tests.support.rationale import chapter, rows
+from tests.support.example_advice import advised as example
+from tests.support.outputs.rationale import chapter, rows
 
 pytestmark = pytest.mark.sweep
 
 
-CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}%s"
-SIZE = "memory: 6, processors: 2, disk_gb: 90"
 APP = f"  - {{name: A, site: S, product: other, {SIZE}}}\n"
 CONTROLLERS = f"  - {{name: DC, site: S, product: ad-domain-controller, instances: 2, {SIZE}}}"
 NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"

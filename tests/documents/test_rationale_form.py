@@ -20,8 +20,8 @@ from knowledge.text.catalogue import LANGUAGES, phrase, wording_catalogue
 from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from tests.support.example_advice import AS_OF, designed
+from tests.support.outputs.rationale import chapter, decisions, happens, misses, order, rows, tables
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.rationale import chapter, decisions, happens, misses, order, rows, tables
 
 pytestmark = pytest.mark.sweep
 

@@ -7,25 +7,17 @@ import pytest
 from diagrams.picture.description import page_alternative_text
 from diagrams.picture.picture import Picture
 from documents.report import appendices, engineer_notes, report
-from facts.design_file import parse
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.verdict import design_verdict_with_sources
-from tests.support.example_advice import AS_OF
-from tests.support.rationale import chapter, decisions, happens, rows
+from tests.support.designs.report_designs import proposed
+from tests.support.outputs.rationale import chapter, decisions, happens, rows
 
 pytestmark = pytest.mark.sweep
 
 
 SIZE = "memory: 8, processors: 2, disk_gb: 100"
 DIRECTORY = f"product: ad-domain-controller, instances: 2, deployment: multi-master, {SIZE}"
-
-
-def proposed(text):
-    loaded = parse(f"schema: 1\n{text}")
-    assert loaded.design, loaded.problems
-    return recommended(loaded.design, AS_OF)
 
 
 def listed(prefix, count, cluster, processors, memory):

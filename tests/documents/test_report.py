@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import cache, partial
+from functools import cache
 
 import pytest
 from markdown_it import MarkdownIt
@@ -24,16 +24,16 @@ from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import answer_text
 from knowledge.text.search.refusals import worded_refusals
+from tests.support.designs.odd_names import HOSTILE
+from tests.support.designs.report_designs import SITE, advised
 from tests.support.example_advice import AS_OF
-from tests.support.finished_designs import finished
+from tests.support.example_advice import advised as example
+from tests.support.outputs.rationale import chapter, decisions, rows
 from tests.support.random_designs import asked_places, random_design, unknown_at
-from tests.support.rationale import chapter, decisions, rows
-from tests.support.screen_driver import example as example_design
 
 LONGEST = {"ja": 25_000, "en": 36_000}
 """Characters; the same content takes about 1.4 times as many in English."""
 LONGEST_APPENDICES = 60_000
-SITE = "schema: 1\nsites: [{name: S, %s}]\nworkloads:\n"
 ESTATE = """
 schema: 1
 sites:
@@ -57,14 +57,6 @@ workloads:
      survive: {site: yes}, disaster: {loss: 15 min, outage: 4 h}, second_copy: {site: DR}}
   - {name: DC, site: DR, product: ad-domain-controller, deployment: multi-master}
 """
-
-
-advised = partial(finished, as_of=AS_OF)
-
-
-@cache
-def example(name: str) -> Advice:
-    return advise(example_design(name), AS_OF)
 
 
 @pytest.mark.long_repeats(keep_every=3)
@@ -310,18 +302,6 @@ def test_every_refusal_has_a_reason() -> None:
         if not one.because
     ]
     assert wrong == []
-
-
-HOSTILE = [
-    "<script>alert(1)</script>",
-    "a|b",
-    "![x](http://example.com/x)",
-    "`code`",
-    "\\N",
-    "{0} {name}",
-    "\"quoted\" 'too'",
-    "\u202eflipped\u200f",
-]
 
 
 @pytest.mark.sweep

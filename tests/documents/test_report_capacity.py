@@ -6,8 +6,8 @@ import pytest
 
 from documents.report import appendices, report
 from knowledge.estate.assessment.evaluate import assessment_of
-from tests.documents.test_report import SITE, advised
-from tests.support.rationale import chapter, decisions, misses, rows
+from tests.support.designs.report_designs import SITE, advised
+from tests.support.outputs.rationale import chapter, decisions, misses, rows
 
 LOADED = """
 schema: 1

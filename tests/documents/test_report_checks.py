@@ -15,9 +15,10 @@ from knowledge.advice import Advice
 from knowledge.decisions import WISHES
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.analysis import what_if_searches_of
-from tests.support.example_advice import AS_OF, ROOT
+from tests.support.example_advice import AS_OF
 from tests.support.finished_designs import finished
-from tests.support.rationale import happens, rows
+from tests.support.outputs.rationale import happens, rows
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.sweep
 

@@ -17,13 +17,14 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.proposals.variants import recommended, variants_of
 from knowledge.text.catalogue import phrase
 from knowledge.text.search.proposals import descriptive_variant_name
-from tests.documents.test_report import SITE, advised, example
-from tests.knowledge.proposals.test_methods import AS_OF, random_design
-from tests.support.branch_design import branches
-from tests.support.design_chapters import LOCAL, cited, comparisons, protection
+from tests.support.designs.branch_design import branches
+from tests.support.designs.method_designs import AS_OF, random_design
+from tests.support.designs.report_designs import SITE, advised
 from tests.support.each import each
+from tests.support.example_advice import advised as example
 from tests.support.example_advice import designed
-from tests.support.rationale import chapter, rows
+from tests.support.outputs.design_chapters import LOCAL, cited, comparisons, protection
+from tests.support.outputs.rationale import chapter, rows
 
 pytestmark = pytest.mark.sweep
 

@@ -18,10 +18,11 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.sentences import split_into_sentences
-from tests.documents.test_report import SITE, advised, example
-from tests.support.example_advice import ROOT
-from tests.support.rationale import chapter, decisions, happens, rows
-from tests.support.scenario_files import dated_advice, scenarios
+from tests.support.designs.report_designs import SITE, advised
+from tests.support.example_advice import advised as example
+from tests.support.knowledge.scenario_files import dated_advice, scenarios
+from tests.support.outputs.rationale import chapter, decisions, happens, rows
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.sweep
 

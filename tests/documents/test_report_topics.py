@@ -11,13 +11,16 @@ from knowledge.guidance import guidance
 from knowledge.reasoning.rule_base import all_rules
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES, first_existing_phrase, phrase
-from tests.conftest import FULL
-from tests.documents.test_report import SITE, advised, example
-from tests.support.branch_design import branches
-from tests.support.design_chapters import cited, protection, settings
-from tests.support.example_advice import AS_OF, ROOT
-from tests.support.rationale import chapter, rows, tables
-from tests.support.scenario_files import dated_advice, scenarios
+from tests.support.designs.branch_design import branches
+from tests.support.designs.report_designs import SITE, advised
+from tests.support.example_advice import AS_OF
+from tests.support.example_advice import advised as example
+from tests.support.knowledge.scenario_files import dated_advice, scenarios
+from tests.support.long_proofs import FULL
+from tests.support.outputs.cross_references import dangling
+from tests.support.outputs.design_chapters import cited, protection, settings
+from tests.support.outputs.rationale import chapter, rows, tables
+from tests.support.paths import ROOT
 
 REFERENCE, FCI, OLD = "reference-design-2022", "fci-on-vhd-set-2019", "guest-cluster-wish-2008r2"
 WORKLOAD = "  - {name: A, site: S, product: ad-domain-controller, instances: 2}"
@@ -194,21 +197,6 @@ def test_each_detail_follows_from_a_rule_and_is_worded():
             cases = (record, f"{record}.{note}")
             keys = (f"settings.{cell}.{case}" for cell in ("value", "why") for case in cases)
             assert first_existing_phrase(keys, language, **guidance()[record].values)
-
-
-def dangling(text):
-    """What the text refers to without containing it, or saying that it is a separate document."""
-    for language in LANGUAGES:
-        text = text.replace(phrase("settings.elsewhere", language), "")
-    letters = set(re.findall(r"(?:Appendix|付録) ?([A-Z])", text))
-    chapters = ("Lists and continued tables", "一覧と表の続き")
-    titles = ("otes for the engineer", "補足資料", "ppendices", *chapters)
-    headings = "\n".join(re.findall(r"(?m)^#.*", text))
-    return [
-        *re.findall(r"(?:[Ll]ist|一覧) ([A-Z]?\d+)", text),
-        *(letters - set(re.findall(r"(?:Appendix|付録) ([A-Z])", headings))),
-        *(title for title in titles if title in text and title not in headings and not letters),
-    ]
 
 
 @pytest.mark.long_sweep

@@ -8,8 +8,8 @@ from documents.report import appendices, report
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.estate.machine_sets import vm_count_text
-from tests.documents.test_report import advised
-from tests.support.rationale import chapter, rows, tables
+from tests.support.designs.report_designs import advised
+from tests.support.outputs.rationale import chapter, rows, tables
 
 DESIGN = """schema: 1
 sites:

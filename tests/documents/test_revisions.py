@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from functools import cache
-from pathlib import Path
 
 import pytest
 
@@ -15,6 +14,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import changes_since_signing, signed
 from knowledge.search.proposals.variants import recommended
 from screens.session.design_edits import Place, with_answers_at_place, with_site_or_workload_renamed
+from tests.support.paths import ROOT
 
 SIGNED_ON, TODAY = "2026-12-04", "2026-12-26"
 
@@ -316,7 +316,7 @@ def test_a_signature_without_order_lines_says_that_they_are_worked_out_again():
 
 
 def test_the_oldest_signatures_claim_nothing_that_they_did_not_record():
-    path = Path(__file__).parents[1] / "knowledge" / "released" / "signed.yaml"
+    path = ROOT / "tests/released/1.1/signed.yaml"
     lead, areas = section(context_of(parse(path.read_bytes()).design))
     assert "did not record" in lead
     assert "the results" not in lead

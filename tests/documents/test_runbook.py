@@ -17,7 +17,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.example_advice import AS_OF, advised
-from tests.support.filled_sheet import design_advice, read_filled
+from tests.support.inputs.filled_sheet import design_advice, read_filled
 from tests.support.random_designs import random_design
 
 LOSES_DATA = re.compile(

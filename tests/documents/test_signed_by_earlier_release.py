@@ -18,7 +18,7 @@ from knowledge.search.comparison.signing import changes_since_signing
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.search.estate_changes import _vm_detail_text
 from knowledge.text.search.signed_results import reassessed_rows, reordered_rows
-from tests.facts.test_earlier_values import STORED, TWELVE_MONTHS, stored
+from tests.support.inputs.earlier_values import STORED, TWELVE_MONTHS, stored
 
 AS_OF = "2026-12-31"
 CODES = re.compile(r"=|\d\.\.|\binf\b|Main-1|\bsa\b|\dgb|\dc\b|[a-z]_[a-z]")

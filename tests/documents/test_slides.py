@@ -7,7 +7,6 @@ from functools import cache
 
 import pytest
 from pptx import Presentation
-from pptx.enum.shapes import MSO_SHAPE_TYPE
 
 from diagrams.canvas import RED, Canvas, Rect, Text
 from diagrams.views import VIEWS
@@ -17,9 +16,10 @@ from facts.design import Design, Entity
 from facts.design_file import parse
 from facts.visible_text import spell_out_invisible_characters
 from knowledge.reasoning.advisor import advise
-from tests.support.branch_design import branches
+from tests.support.designs.branch_design import branches
 from tests.support.example_advice import AS_OF
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.outputs.slide_shapes import texts
 
 
 @cache
@@ -39,15 +39,6 @@ def written(language):
 
 def slides_of(content):
     return list(Presentation(io.BytesIO(content)).slides)
-
-
-def leaves(shapes):
-    for shape in shapes:
-        yield from leaves(shape.shapes) if shape.shape_type == MSO_SHAPE_TYPE.GROUP else [shape]
-
-
-def texts(slide):
-    return [shape.text for shape in leaves(slide.shapes) if shape.has_text_frame and shape.text]
 
 
 def drawn(canvas):

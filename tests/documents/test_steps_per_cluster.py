@@ -16,9 +16,9 @@ from documents.writing.context import Context
 from facts.design_file import parse
 from knowledge.briefing.choices.trades import trades_of
 from knowledge.reasoning.advisor import advise
-from tests.support.cures import build_steps
-from tests.support.filled_sheet import read_filled
-from tests.support.workbook_cells import cells_of
+from tests.support.inputs.filled_sheet import read_filled
+from tests.support.jobs.cures import build_steps
+from tests.support.outputs.workbook_cells import cells_of
 
 HOSTS = "host_release: 2025, host_cores: 32, host_memory: 500, adapters: 8"
 SAN = f"{HOSTS}, shared_storage: {{iscsi: yes}}"

@@ -14,7 +14,8 @@ from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.open_questions import find_open_questions
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.example_advice import ROOT, designed
+from tests.support.example_advice import designed
+from tests.support.paths import ROOT
 
 AS_OF = "2026-11-22"
 

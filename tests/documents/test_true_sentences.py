@@ -15,9 +15,9 @@ from knowledge.briefing.ratings import Ground, Rating, basis_of_verdict, method_
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import method_table
-from tests.support.choosing import released, taken
-from tests.support.plans import after_plan
-from tests.support.rationale import chapter
+from tests.support.jobs.choosing import released, taken
+from tests.support.jobs.plans import after_plan
+from tests.support.outputs.rationale import chapter
 
 CLUSTER = "host_count: 2, shared_storage: {iscsi: yes}"
 EXISTING = f"{CLUSTER}, standing: yes, host_cores: 16, host_installed_memory: 128"

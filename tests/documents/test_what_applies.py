@@ -11,9 +11,9 @@ from facts.releases import HOST_RELEASES, releases_in
 from knowledge.briefing.lifecycles import UpgradeMethod, existing_sites_by_lifecycle
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.sentences import join_phrases_for_table_cell
-from tests.support.design_chapters import protection, settings
 from tests.support.finished_designs import finished
-from tests.support.rationale import rows
+from tests.support.outputs.design_chapters import protection, settings
+from tests.support.outputs.rationale import rows
 
 ESTATE = """
 schema: 1

@@ -31,8 +31,9 @@ from documents.writing.markdown import (
     visible_single_line,
 )
 from documents.writing.plain_text import parse_markdown_blocks, strip_markdown_formatting
-from tests.support.example_advice import ROOT, advised
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.example_advice import advised
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.paths import ROOT
 
 COVER = "Cover of the customer"
 

@@ -15,16 +15,15 @@ from documents.handover.questionnaire.words import choice_values_by_label
 from documents.handover.questionnaire.workbook import questionnaire_workbook
 from documents.summaries.imported_inventory import import_inventory_files
 from documents.writing.markdown import visible_single_line
-from facts.design import Design, Entity
 from facts.design_file import parse
 from facts.question_bank import all_questions
-from facts.sections.machines import Machine
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES, phrase
+from tests.support.designs.odd_names import with_names
 from tests.support.example_advice import AS_OF, advised, designed
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design
-from tests.support.workbook_cells import cells_of
 
 FORMULAS = ("=1+1", "+SUM(A1)", "-2", "@now", '=HYPERLINK("http://example.com")')
 REFERENCE = "reference-design-2022"
@@ -41,15 +40,6 @@ def edited(content: bytes, before: str, after: str) -> bytes:
                 text = text.replace(f">{before}<", f">{after}<")
             new.writestr(name, text)
     return target.getvalue()
-
-
-def with_names(names: tuple[str, ...]) -> Design:
-    """Sites, workloads and machines of these names."""
-    machine = Machine(names[0], 4, 16.5, None)
-    sites = tuple(Entity(one, {"host_release": "2022"}) for one in names)
-    answers = {"site": names[0], "product": "other", "second_copy.site": names[1]}
-    workloads = tuple(Entity(one, answers, (machine, Machine(one))) for one in names)
-    return Design({"project": names[0]}, sites, (), workloads)
 
 
 @pytest.mark.long_sweep

@@ -10,9 +10,9 @@ from knowledge.decisions import DECISIONS
 from knowledge.guidance import guidance
 from knowledge.reasoning.rule_base import all_rules, rules_by_name
 from knowledge.text.catalogue import wording_catalogue
-from tests.documents.test_report import SITE, advised
-from tests.support.design_chapters import cited, settings
-from tests.support.rationale import misses, rows
+from tests.support.designs.report_designs import SITE, advised
+from tests.support.outputs.design_chapters import cited, settings
+from tests.support.outputs.rationale import misses, rows
 
 WRITTEN = {
     tuple(key.split(".")[1:]): entry["en"]

@@ -17,9 +17,9 @@ from facts.files.strict_yaml import MAX_BYTES, MAX_PROBLEMS
 from facts.visible_text import MAX_EXCERPT_LENGTH
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.explanation import problem_text
-from tests.support.bad_input import BAD_INPUT, SOON_READ, BadInput, bad, small
 from tests.support.each import each
-from tests.support.hostile_texts import HARMFUL
+from tests.support.inputs.bad_input import BAD_INPUT, SOON_READ, BadInput, bad, small
+from tests.support.inputs.hostile_texts import HARMFUL
 
 ROOT = Path(__file__).parents[2]
 COMMANDS = ("check", "report", "json", "why", "ask", "bundle")

@@ -15,9 +15,9 @@ from facts.question_bank import all_questions
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.explanation import problem_text
-from tests.conftest import FULL
-from tests.support.bad_input import BAD_INPUT
-from tests.support.hostile_texts import HARMFUL, HOSTILE_TEXTS, REFUSED_TEXTS
+from tests.support.inputs.bad_input import BAD_INPUT
+from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS, REFUSED_TEXTS
+from tests.support.long_proofs import FULL
 
 pytestmark = pytest.mark.sweep
 

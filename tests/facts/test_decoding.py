@@ -4,7 +4,7 @@ import pytest
 
 from facts.design_file import parse
 from facts.files.decoding import SHIFT_JIS, WESTERN, decode_file_content
-from tests.support.bad_input import small
+from tests.support.inputs.bad_input import small
 
 DESIGN = small(more="project: 基幹システム\nas_of: 2026-11-22\n")
 GOOD = parse(DESIGN).design

@@ -18,10 +18,10 @@ from facts.sections.machines import HEADING, Machine
 from facts.sections.overrides import Override
 from facts.sections.signatures import Signature
 from facts.tiers import add_tiers_named_but_undefined
-from tests.conftest import FULL
-from tests.support.bad_input import small
+from tests.support.inputs.bad_input import small
+from tests.support.inputs.structured_answers import STRUCTURED
+from tests.support.long_proofs import FULL
 from tests.support.random_designs import random_design
-from tests.support.structured_answers import STRUCTURED
 
 EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
 

@@ -2,7 +2,6 @@
 
 import random
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -11,22 +10,15 @@ from documents.handover.questionnaire.values import read_cell
 from facts.answer_text import parse_answer_text
 from facts.design_file import parse, write
 from facts.earlier.values import read_stored_answer
-from facts.question_bank import NO_LIMIT, all_questions
+from facts.question_bank import NO_LIMIT
 from facts.scalars import ScalarProblem
 from facts.versions.signed_versions import design_stored_in_signature
 from knowledge.text.explanation import problem_text
-from tests.support.edited_workbook import EditedWorkbook
+from tests.support.inputs.earlier_values import QUESTIONS, TWELVE_MONTHS, stored
+from tests.support.inputs.edited_workbook import EditedWorkbook
+from tests.support.paths import ROOT
 
-STORED = Path(__file__).parent / "stored_designs"
-QUESTIONS = {question.id: question for question in all_questions()}
 DAY = 86400
-
-
-def stored(name):
-    return (STORED / f"{name}.yaml").read_text(encoding="utf-8")
-
-
-TWELVE_MONTHS = stored("twelve-months-signed-by-1.5")
 
 
 def days_back(design):
@@ -60,7 +52,7 @@ def test_only_a_new_entry_is_refused(read, key, text, value):
 
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_questionnaire_names_the_cell_with_its_reading_or_its_fault(language):
-    book = EditedWorkbook((STORED.parents[1] / "released_1_5" / "hearing.en.xlsx").read_bytes())
+    book = EditedWorkbook((ROOT / "tests/released/1.5/hearing.en.xlsx").read_bytes())
     _, drive = book.answer("s2d.drive_gb", "960 GiB")
     _, memory = book.answer("memory", "2.000 GB")
     result = read_questionnaire("hearing.xlsx", book.save(), language)

@@ -11,7 +11,7 @@ from facts.problems import Problem
 from facts.sections.machines import MAX_MACHINES
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.explanation import problem_text
-from tests.support.workbooks import workbook
+from tests.support.inputs.workbooks import workbook
 
 GOOD = "VM,CPU,Memory (GB)\nA,2,8\n"
 

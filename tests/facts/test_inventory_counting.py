@@ -4,27 +4,17 @@ import random
 
 import pytest
 
-from facts.inventory.doubts import find_inventory_doubts
 from facts.inventory.reading import read_text
 from facts.inventory.to_design import to_design
 from facts.inventory.updating import update_design_from_inventory
 from facts.inventory.workloads import propose
+from tests.support.inputs.inventory_totals import asked, totals
 
 SIZES = "VM,CPU,Memory (GB),Disk (GB)"
 
 
-def totals(inventory):
-    fields = ("processors", "memory_gb", "disk_gb")
-    sums = (sum(getattr(vm, field) or 0 for vm in inventory.machines) for field in fields)
-    return len(inventory.machines), *sums
-
-
 def is_doubted(inventory):
     return any(vm.doubts for vm in inventory.machines)
-
-
-def asked(inventory):
-    return [doubt.kind for doubt in find_inventory_doubts(inventory.machines, ())]
 
 
 @pytest.mark.parametrize(

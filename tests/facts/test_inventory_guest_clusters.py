@@ -8,7 +8,7 @@ from facts.inventory.reading import read
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import propose
 from knowledge.briefing.assumptions import Premise, assumptions_for
-from tests.support.open_estates import proposed
+from tests.support.designs.open_estates import proposed
 
 WINDOWS, LINUX = "Microsoft Windows Server 2022 (64-bit)", "Red Hat Enterprise Linux 9 (64-bit)"
 

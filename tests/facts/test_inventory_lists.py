@@ -13,7 +13,7 @@ from facts.inventory.cells.products import guess_product_from_name, is_vmware_ap
 from facts.inventory.doubts import find_inventory_doubts
 from facts.inventory.reading import read, read_text
 from facts.inventory.tables import read_tables_and_problems
-from tests.support.workbooks import workbook
+from tests.support.inputs.workbooks import workbook
 
 HEAD = "VM,CPU,Memory (GB),Disk (GB)\n"
 LEDGER = """ホスト名,用途,OS,CPU,メモリ,HDD

@@ -12,7 +12,7 @@ from facts.inventory.reading import read, read_text
 from facts.inventory.to_design import to_design
 from facts.inventory.updating import update_design_from_inventory
 from facts.inventory.workloads import propose
-from tests.support.workbooks import workbook
+from tests.support.inputs.workbooks import workbook
 
 LISTS = Path(__file__).parent / "inventories"
 SIZES = "Name,vCPU,Memory (GB)"

@@ -8,7 +8,7 @@ import pytest
 from facts.inventory.cells.figures import NumberError, parse_processor_count
 from facts.inventory.cells.scope_words import migration_scope_stated_by_cell
 from facts.inventory.reading import read_text
-from tests.facts.test_inventory_counting import asked, totals
+from tests.support.inputs.inventory_totals import asked, totals
 
 HEAD = "Name;vCPU;Memory (GB);Disk (GB)\n"
 PROCESSORS = ("2.4GHz {}コア", "{} cores @ 2.1 GHz", "{}コア(3.0GHz)", "{}(予約1)")

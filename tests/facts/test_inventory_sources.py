@@ -8,7 +8,7 @@ import pytest
 
 from facts.inventory.reading import read, read_text
 from facts.inventory.records import Inventory
-from tests.support.workbooks import wide_inventory, workbook
+from tests.support.inputs.workbooks import wide_inventory, workbook
 
 VINFO = """\
 VM,Powerstate,Template,SRM Placeholder,CPUs,Memory,NICs,Disks,Total disk capacity MiB,\

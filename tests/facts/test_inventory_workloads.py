@@ -13,7 +13,7 @@ from facts.inventory.records import ListedHost
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import Evidence, ProposedWorkload, propose, with_confirmed_products
 from facts.sections.machines import Machine
-from tests.support.bad_input import small
+from tests.support.inputs.bad_input import small
 
 ESTATE = """\
 VM,Powerstate,CPUs,Memory,Provisioned MiB,Cluster rule name(s),OS according to the VMware Tools

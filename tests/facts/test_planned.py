@@ -29,8 +29,8 @@ from screens.session.design_edits import (
     without_site_or_workload,
 )
 from screens.session.draft_format import design_as_draft_text
-from tests.support.cures import AS_OF
-from tests.support.screen_driver import intact_draft
+from tests.support.jobs.cures import AS_OF
+from tests.support.screens.screen_driver import intact_draft
 
 TEXT = """schema: 1
 sites:

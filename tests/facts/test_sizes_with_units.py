@@ -17,8 +17,8 @@ from facts.scalars import ScalarProblem
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import problem_text
 from screens.workloads.cells import parse_cell_as_answer
-from tests.facts.test_earlier_values import QUESTIONS
-from tests.facts.test_earlier_values import stored as stored_file
+from tests.support.inputs.earlier_values import QUESTIONS
+from tests.support.inputs.earlier_values import stored as stored_file
 
 
 @pytest.mark.parametrize(

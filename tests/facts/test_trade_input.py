@@ -5,7 +5,7 @@ import pytest
 from facts.design_file import parse, write
 from facts.files.design_comments import with_comments_of_old_text
 from facts.inventory.reading import read
-from tests.support.workbooks import workbook
+from tests.support.inputs.workbooks import workbook
 
 GROUPS = ("tolerated", "disaster", "restore")
 

@@ -12,7 +12,7 @@ from facts.visible_text import (
     excerpt_for_message,
     spell_out_invisible_characters,
 )
-from tests.support.hostile_texts import HARMFUL
+from tests.support.inputs.hostile_texts import HARMFUL
 
 
 @pytest.mark.parametrize(

@@ -36,8 +36,8 @@ class Fuzzer:
         with atheris.instrument_imports(include=list(INSTRUMENTED)):
             self.design_file = importlib.import_module("facts.design_file")
         self.explanation = importlib.import_module("knowledge.text.explanation")
-        self.bad_input = importlib.import_module("tests.support.bad_input").BAD_INPUT
-        self.texts = importlib.import_module("tests.support.hostile_texts")
+        self.bad_input = importlib.import_module("tests.support.inputs.bad_input").BAD_INPUT
+        self.texts = importlib.import_module("tests.support.inputs.hostile_texts")
 
     def __call__(self, data: bytes) -> None:
         """Try one input; whatever is raised ends the fuzzing."""

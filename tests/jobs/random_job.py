@@ -26,9 +26,9 @@ from knowledge.search.proposals.variants import proposal_of
 from screens.session.design_edits import with_missing_required_answers_filled
 from screens.session.open_design import MENU
 from screens.session.open_tab import TAB_OF
-from tests.jobs import step_checks as checks
-from tests.jobs.shown_page import FOLDED, fields_of, key_of, shown_page
-from tests.jobs.starts import INVENTORY, starting_design
+from tests.support.jobs import step_checks as checks
+from tests.support.jobs.starts import INVENTORY, starting_design
+from tests.support.screens.shown_page import FOLDED, fields_of, key_of, shown_page
 
 NUMBERS = (1, 2, 2, 3, 4, 4, 8, 16, 32, 128, 0, -1, 10**9)
 TEXTS = (

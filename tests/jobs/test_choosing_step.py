@@ -27,31 +27,15 @@ from knowledge.tables.warnings import warning_entries_by_finding
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.catalogue import wording_catalogue
 from screens.session.design_edits import Place, with_site_or_workload_renamed
-from tests.jobs.starts import design_with_random_answers, stored_design
-from tests.jobs.step_checks import assert_choice_acts, assert_survives_saving, fresh_advice
-from tests.support.choosing import about, ordered, taken
-from tests.support.plans import after_plan
-from tests.support.rationale import chapter, decisions, rows
+from tests.support.designs.choice_designs import HOSTS, TWO_SITES, given
+from tests.support.jobs.choosing import about, ordered, taken
+from tests.support.jobs.plans import after_plan
+from tests.support.jobs.starts import design_with_random_answers, stored_design
+from tests.support.jobs.step_checks import assert_choice_acts, assert_survives_saving, fresh_advice
+from tests.support.outputs.rationale import chapter, decisions, rows
 
 FOLDER = Path(__file__).parent
 REFUSALS = FOLDER.parent / "support" / "designs" / "refusals"
-TWO_SITES = """
-schema: 1
-as_of: 2026-12-31
-sites: [{name: Leeds, host_release: 2025}, {name: York, role: dr, host_release: 2025}]
-workloads:
-- {name: AD, site: Leeds, product: ad-domain-controller, instances: 2, processors: 2, memory: 4,
-   disk_gb: 80, disaster: {outage: 4 h}}
-- {name: Apps, site: Leeds, product: other, processors: 2, memory: 8, disk_gb: 100,
-   tolerated: {outage: 15 min}, disaster: {outage: 4 h}}
-- {name: Files, site: Leeds, product: file-server, processors: 2, memory: 8, disk_gb: 2000,
-   restore: {loss: 1 d, outage: 48 h, back_to: 30 d}}
-"""
-HOSTS = "recovery-site-of-one-host"
-
-
-def given(stem):
-    return load(FOLDER / "choices" / f"{stem}.yaml")
 
 
 def made(design):

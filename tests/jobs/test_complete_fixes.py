@@ -1,47 +1,36 @@
 """A fix is one complete design: nothing needless, whatever the names, and the cheapest first."""
 
-import json
 import random
 from dataclasses import replace
 from functools import cache
 
 import pytest
 
-from facts.design_file import parse, write
 from facts.files.disk_space import format_disk_space
 from hyperv_ha_advisor import assess, choose
 from knowledge.briefing.answers.replies import numbered_decisions
-from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.ordering.cost import compare_order_costs
 from knowledge.search.changes import answer_at
 from knowledge.search.taking_cures import advice_after_curing_changes
-from knowledge.tables.choices import trades_by_topic
 from knowledge.text.search.customer_decisions import choice_instruction
-from tests.support.cures import build_steps
-from tests.support.plans import after_plan
-
-AD = "ad-domain-controller"
-NAMES = ("Directory", "Files", "Database", "Applications")
-RESTART = {"survive": {"maintenance": True}, "tolerated": {"outage": "15 min"}}
-MAINTENANCE = {"survive": {"maintenance": True, "host": False}}
-EXISTING = {"host_release": 2022, "standing": True, "host_count": 1, "host_installed_memory": 192}
-MAIN, DR = (
-    {"name": "Main", "host_release": 2025},
-    {"name": "DR", "role": "dr", "host_release": 2025},
+from tests.support.designs.fix_designs import (
+    AD,
+    DR,
+    EXISTING,
+    LINK,
+    MAIN,
+    RESTART,
+    design_of,
+    system,
 )
-LINK = {"between": ["Main", "DR"]}
+from tests.support.jobs.cures import build_steps
+from tests.support.jobs.fixes import after, changed, first_decision, ordered
+from tests.support.jobs.plans import after_plan
 
-
-def design_of(sites, workloads, links=()):
-    parts = {"sites": sites, "workloads": workloads, "links": list(links)}
-    return parse(json.dumps({"schema": 1, "as_of": "2027-01-01", **parts})).design
-
-
-def system(name, product, processors, memory, disk_gb, **more):
-    sizes = {"processors": processors, "memory": memory, "disk_gb": disk_gb}
-    return {"name": name, "site": "Main", "product": product, **sizes, **more}
+NAMES = ("Directory", "Files", "Database", "Applications")
+MAINTENANCE = {"survive": {"maintenance": True, "host": False}}
 
 
 def one_host(needs, names=NAMES, **site):
@@ -52,28 +41,6 @@ def one_host(needs, names=NAMES, **site):
         system(names[3], "other", 2, 8, 100, instances=8, **needs),
     ]
     return design_of([MAIN | EXISTING | {"host_cores": 16, "volume_gb": 5000} | site], workloads)
-
-
-def first_decision(result):
-    """The first decision on a miss or a condition, else the first trade."""
-    numbered = min(
-        numbered_decisions(result.advice), key=lambda own: own.decision.topic in trades_by_topic()
-    )
-    return numbered, [
-        own for own in choices_of(result.advice, numbered.decision) if not own.is_current
-    ]
-
-
-def changed(fix):
-    return {point.question: value for point, value in fix.changed_answers.items()}
-
-
-def after(design, decision_id, choice_id):
-    return assess(parse(write(choose(design, decision_id, choice_id))).design)
-
-
-def ordered(result, kind):
-    return [item for item in result.assessment.order_items if item.kind == kind]
 
 
 @pytest.mark.sweep_repeats

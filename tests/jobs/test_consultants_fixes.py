@@ -6,9 +6,9 @@ from facts.design_file import parse, write
 from facts.host_catalogue import catalogue_from_answer_text, design_with_host_catalogue
 from hyperv_ha_advisor import assess
 from knowledge.estate.capacity.configurations import memory_for_machines
-from tests.jobs.test_complete_fixes import AD, DR, LINK, MAIN, after, design_of, ordered, system
-from tests.jobs.test_sound_fixes import misses
-from tests.support.plans import after_plan
+from tests.support.designs.fix_designs import AD, DR, LINK, MAIN, design_of, system
+from tests.support.jobs.fixes import after, misses, ordered
+from tests.support.jobs.plans import after_plan
 
 DIRECTORY = system("Directory", AD, 2, 4, 80, deployment="multi-master", instances=2)
 RESTART = {"tolerated": {"outage": "10 min"}}

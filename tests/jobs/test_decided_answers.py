@@ -19,10 +19,7 @@ from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.variants import adopted, proposal_of
 from knowledge.text.search.customer_decisions import choice_note
-from tests.jobs.starts import stored_design
-from tests.jobs.step_checks import assert_way_back, hardware_of
-from tests.support.choosing import (
-    RELEASED,
+from tests.support.jobs.choosing import (
     about,
     listed,
     ordered,
@@ -30,6 +27,9 @@ from tests.support.choosing import (
     released,
     taken,
 )
+from tests.support.jobs.starts import stored_design
+from tests.support.jobs.step_checks import assert_way_back, hardware_of
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.sweep
 RECOVERY = "recovery-site-of-one-host"
@@ -186,7 +186,7 @@ def test_an_effect_names_the_switches_that_are_exchanged():
 
 
 def test_a_large_design_tells_each_consequence_in_words():
-    result = assess(load(RELEASED.parents[1] / "examples/sized-vmware-exit-2025.yaml")).to_dict()
+    result = assess(load(ROOT / "examples/sized-vmware-exit-2025.yaml")).to_dict()
     trades = [own for own in result["customer_decisions"] if own["record"]]
     assert trades
     assert all(choice["effect"] for own in trades for choice in own["choices"])

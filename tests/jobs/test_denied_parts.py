@@ -11,8 +11,9 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import THIRD_PLACE
 from knowledge.search.changes import Point, design_with_changes
-from tests.jobs.step_checks import assert_survives_saving
-from tests.jobs.test_choosing_step import about, given, ordered, taken
+from tests.support.designs.choice_designs import given
+from tests.support.jobs.choosing import about, ordered, taken
+from tests.support.jobs.step_checks import assert_survives_saving
 
 DESIGN = """
 schema: 1

@@ -11,11 +11,11 @@ from facts.design_file import write
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.what_if.open_questions import find_open_questions
 from screens.session.open_tab import TAB_OF
-from tests.jobs.shown_page import shown_page
-from tests.jobs.starts import QUESTIONS, answers_for, design_with, stored_design
-from tests.jobs.step_checks import fresh_advice
-from tests.support.edited_workbook import EditedWorkbook
-from tests.support.screen_driver import key, opened, show_tab
+from tests.support.inputs.edited_workbook import EditedWorkbook
+from tests.support.jobs.starts import QUESTIONS, answers_for, design_with, stored_design
+from tests.support.jobs.step_checks import fresh_advice
+from tests.support.screens.screen_driver import key, opened, show_tab
+from tests.support.screens.shown_page import shown_page
 
 _DESIGNS = 16
 """Several questions share a design, because all screens and verbs take about half a minute."""

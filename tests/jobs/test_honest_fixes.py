@@ -10,7 +10,7 @@ from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point, answer_at, design_with_changes
-from tests.support.plans import EXAMPLES, advice_on_faulty, after_plan, faulty, reopened
+from tests.support.jobs.plans import EXAMPLES, advice_on_faulty, after_plan, faulty, reopened
 
 
 def facts_of(advice):

@@ -21,7 +21,7 @@ from knowledge.search.changes import changes_at_site
 from knowledge.search.trial_judge import judge_of
 from knowledge.search.trials import advice_after
 from knowledge.text.search.plan import plan_rows
-from tests.support.plans import EXAMPLES, HEALTH_CHECK, advice_on_faulty, faulty, reopened
+from tests.support.jobs.plans import EXAMPLES, HEALTH_CHECK, advice_on_faulty, faulty, reopened
 
 
 def outcome(advice):

@@ -8,7 +8,7 @@ from knowledge.estate.assessment.risks import risks_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import method_table
 from knowledge.terms import Verdict
-from tests.support.plans import HEALTH_CHECK, advice_on_faulty
+from tests.support.jobs.plans import HEALTH_CHECK, advice_on_faulty
 
 pytestmark = pytest.mark.sweep
 

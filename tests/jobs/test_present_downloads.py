@@ -3,9 +3,10 @@
 import pytest
 
 from facts.design_file import parse
-from tests.jobs.shown_page import shown_page
-from tests.jobs.starts import padded_design
-from tests.support.screen_driver import ROOT, key
+from tests.support.jobs.starts import padded_design
+from tests.support.paths import ROOT
+from tests.support.screens.screen_driver import key
+from tests.support.screens.shown_page import shown_page
 
 
 @pytest.mark.long_sweep

@@ -7,9 +7,9 @@ import pytest
 from documents.report import report
 from facts.design import Entity
 from tests.jobs.random_job import run_job
-from tests.jobs.shown_page import shown_page
-from tests.jobs.starts import stored_design
-from tests.jobs.step_checks import fresh_advice
+from tests.support.jobs.starts import stored_design
+from tests.support.jobs.step_checks import fresh_advice
+from tests.support.screens.shown_page import shown_page
 
 
 @pytest.mark.long_repeats(keep_every=4)

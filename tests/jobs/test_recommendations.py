@@ -24,8 +24,8 @@ from knowledge.reference.search import Query, search_records
 from knowledge.search.changes import changes_at_site, design_with_changes
 from knowledge.tables.choices import parse_choice_table, trades_by_topic
 from knowledge.text.catalogue import wording_catalogue
-from tests.support.choosing import about, listed, ordered, ordinary_design, released, taken
-from tests.support.rationale import chapter, decisions, rows
+from tests.support.jobs.choosing import about, listed, ordered, ordinary_design, released, taken
+from tests.support.outputs.rationale import chapter, decisions, rows
 
 SIZE = "processors: 2, memory: 8, disk_gb: 100"
 APP = f"product: other, {SIZE}"

@@ -15,7 +15,7 @@ from knowledge.estate.assessment.answered_conditions import (
     condition_topic,
 )
 from knowledge.tables.choices import trades_by_topic
-from tests.support.choosing import ordinary_design, released
+from tests.support.jobs.choosing import ordinary_design, released
 
 POOL = """schema: 1
 as_of: 2027-01-01

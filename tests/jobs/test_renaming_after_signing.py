@@ -13,10 +13,10 @@ from knowledge.search.proposals.signed_proposal import signed_entities
 from screens.session.design_edits import Place, with_answers_at_place, with_site_or_workload_renamed
 from screens.workloads.cells import NAME
 from screens.workloads.rows import read, workload_table_rows
-from tests.jobs.starts import stored_design
-from tests.jobs.step_checks import assert_only_renamed, fresh_advice
-from tests.jobs.test_renaming_step import renamed_on_page
-from tests.jobs.test_signing_step import APPS, signed_and_reopened
+from tests.support.jobs.renaming import renamed_on_page
+from tests.support.jobs.signing import APPS, signed_and_reopened
+from tests.support.jobs.starts import stored_design
+from tests.support.jobs.step_checks import assert_only_renamed, fresh_advice
 
 MOST_ANSWERS = {
     "memory": 12,

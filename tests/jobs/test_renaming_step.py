@@ -27,20 +27,17 @@ from screens.session.design_edits import (
     site_and_workload_places,
     with_site_or_workload_renamed,
 )
-from tests.jobs.shown_page import shown_page
-from tests.jobs.starts import FOLDER, design_with, design_with_random_answers, stored_design
-from tests.jobs.step_checks import assert_only_renamed, assert_same_result, fresh_advice, names_of
-from tests.jobs.test_choosing_step import HOSTS, TWO_SITES, about, taken
-from tests.support.hospital import DATABASE, HOSPITAL
-from tests.support.screen_driver import EXAMPLES, example
-
-
-def renamed_on_page(design, screen, old, new):
-    with shown_page("en", design, screen) as page:
-        page.send(next(one for one in page.at.text_input if one.value == old), string_value=new)
-        page.assert_no_internal_error()
-        assert new in names_of(page.design)
-        return page.design
+from tests.support.designs.choice_designs import HOSTS, TWO_SITES
+from tests.support.designs.hospital import DATABASE, HOSPITAL
+from tests.support.jobs.choosing import about, taken
+from tests.support.jobs.renaming import renamed_on_page
+from tests.support.jobs.starts import FOLDER, design_with, design_with_random_answers, stored_design
+from tests.support.jobs.step_checks import (
+    assert_only_renamed,
+    assert_same_result,
+    fresh_advice,
+)
+from tests.support.screens.screen_driver import EXAMPLES, example
 
 
 def with_all_decisions_answered(design):

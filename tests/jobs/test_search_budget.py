@@ -8,8 +8,8 @@ from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.plan import steps
 from knowledge.search.cures import cure_for_row
-from tests.support.rationale import recommended_changes
-from tests.support.screen_driver import design_of, opened, take
+from tests.support.outputs.rationale import recommended_changes
+from tests.support.screens.screen_driver import design_of, opened, take
 
 SITE = """
 schema: 1

@@ -9,9 +9,9 @@ from knowledge.briefing.choices.locality import with_proposals_held
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import proposals_of
 from knowledge.search.proposals.variants import stated_design
-from tests.jobs.step_checks import assert_same_result, fresh_advice
-from tests.support.choosing import ordinary_design
-from tests.support.specified_proposals import SHAPES, open_estate
+from tests.support.jobs.choosing import ordinary_design
+from tests.support.jobs.step_checks import assert_same_result, fresh_advice
+from tests.support.knowledge.specified_proposals import SHAPES, open_estate
 
 pytestmark = pytest.mark.sweep
 DESIGN = """

@@ -9,10 +9,10 @@ import pytest
 from facts.design import Entity
 from facts.design_file import parse
 from screens.session.dependency_edits import rename_or_remove_workloads
-from tests.jobs.starts import design_with_random_answers
-from tests.jobs.step_checks import assert_same_result, fresh_advice
-from tests.support.choosing import ordered
-from tests.support.specified_proposals import SHAPES, open_estate
+from tests.support.jobs.choosing import ordered
+from tests.support.jobs.starts import design_with_random_answers
+from tests.support.jobs.step_checks import assert_same_result, fresh_advice
+from tests.support.knowledge.specified_proposals import SHAPES, open_estate
 
 pytestmark = pytest.mark.sweep
 THREE_SITES = """

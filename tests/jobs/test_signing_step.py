@@ -9,7 +9,7 @@ import pytest
 
 from documents.report import report
 from facts.design import Entity
-from facts.design_file import load, parse, write
+from facts.design_file import load
 from facts.sections.own_words import OwnWords
 from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan
 from knowledge.briefing.answers.decided_options import options_of
@@ -29,25 +29,21 @@ from screens.session.design_edits import (
     with_answers_at_place,
     with_site_or_workload_renamed,
 )
-from tests.jobs.starts import FOLDER, design_with_random_answers, stored_design
-from tests.jobs.step_checks import (
+from tests.support.jobs.plans import faulty
+from tests.support.jobs.signing import APPS, MAIN, signed_and_reopened
+from tests.support.jobs.starts import FOLDER, design_with_random_answers, stored_design
+from tests.support.jobs.step_checks import (
     assert_only_signed,
     assert_same_result,
     assert_way_back,
     fresh_advice,
 )
-from tests.support.plans import faulty
-from tests.support.screen_driver import EXAMPLES
+from tests.support.screens.screen_driver import EXAMPLES
 
 PROPOSED_SINCE_1_7 = {
     *("replication_encryption", "existing.witness_device", "offsite.new_store", "offsite.new_line"),
     *("sql_edition", "backup.method", "shared_data_backup", "restore.back_to"),
 }
-MAIN, APPS = Place("site", ("Main",)), Place("workload", ("Apps",))
-
-
-def signed_and_reopened(advice, name="1.0"):
-    return parse(write(signed(advice, name, advice.as_of))).design
 
 
 def as_signed_by_1_6(design):

@@ -5,38 +5,27 @@ import random
 import pytest
 
 from hyperv_ha_advisor import assess
-from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
+from knowledge.briefing.answers.replies import unmatched_replies
 from knowledge.briefing.change_preview import preview_change
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
-from tests.jobs.step_checks import assert_dialog_has_changed_risks
-from tests.jobs.test_complete_fixes import (
+from tests.support.designs.fix_designs import (
     AD,
     DR,
     EXISTING,
     LINK,
     MAIN,
     RESTART,
-    after,
-    changed,
     design_of,
-    first_decision,
-    ordered,
     system,
 )
-from tests.support.choosing import released, taken
-from tests.support.plans import after_plan
+from tests.support.jobs.choosing import released, taken
+from tests.support.jobs.fixes import after, changed, first_decision, misses, ordered
+from tests.support.jobs.plans import after_plan
+from tests.support.jobs.step_checks import assert_dialog_has_changed_risks
 
 CLUSTER = MAIN | EXISTING | {"host_count": 3, "host_cores": 16, "shared_storage": {"iscsi": True}}
 CLUSTER["volume_gb"] = 5000
-
-
-def misses(result):
-    return [
-        own
-        for own in numbered_decisions(result.advice)
-        if own.decision.topic in ("missed", "refused")
-    ]
 
 
 @pytest.mark.sweep_repeats

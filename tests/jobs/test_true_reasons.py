@@ -15,8 +15,8 @@ from knowledge.text.briefing.change_preview import (
 from knowledge.text.search.methods import method_row_texts
 from knowledge.text.sentences import first_sentence
 from screens.session.design_edits import Place, with_answers_at_place
-from tests.jobs.starts import FOLDER, stored_design
-from tests.jobs.step_checks import assert_dialog_has_changed_risks, fresh_advice
+from tests.support.jobs.starts import FOLDER, stored_design
+from tests.support.jobs.step_checks import assert_dialog_has_changed_risks, fresh_advice
 
 pytestmark = pytest.mark.sweep
 MAIL = """

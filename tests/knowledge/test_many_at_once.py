@@ -26,7 +26,7 @@ from knowledge.search.proposals.variants import stated_design
 from screens.session.design_edits import WHOLE, Place, todays_answers_at
 from tests.support.random_designs import random_design
 from tests.support.random_rules import GUIDANCE
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

@@ -20,8 +20,8 @@ from knowledge.estate.planning.set_aside import ignored_answers_of_advice
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.proposals.variants import recommended
-from tests.support.allowed_values import allowed, asking
-from tests.support.stated_designs import AS_OF, advice_on
+from tests.support.designs.stated_designs import AS_OF, advice_on
+from tests.support.inputs.allowed_values import allowed, asking
 
 SIZE, TIMED = "planned-size", "planned-keeps-measurement"
 RELEASE, MEMORY = "planned-release", "planned-installed-memory"

@@ -15,7 +15,7 @@ from knowledge.search.what_if.open_questions import are_open_questions_cached
 from knowledge.text.catalogue import phrase
 from screens.session.design_edits import Place, with_copies_of_workload, with_one_answer
 from tests.support.long_proofs import groups
-from tests.support.screen_driver import asking, example, key, opened
+from tests.support.screens.screen_driver import asking, example, key, opened
 
 pytestmark = pytest.mark.sweep
 

@@ -22,9 +22,9 @@ from knowledge.text.estate.assessment import measure_and_event_text, required_va
 from screens.results.overview.what_happens import recovery_table_html
 from screens.why.ending import REQUIREMENTS
 from tests.support.each import each
-from tests.support.failure_table import check_table
+from tests.support.outputs.failure_table import check_table
 from tests.support.random_systems import AS_OF, random_advice, random_systems
-from tests.support.screen_driver import markdown, opened, plain, show_tab
+from tests.support.screens.screen_driver import markdown, opened, plain, show_tab
 
 pytestmark = pytest.mark.sweep
 

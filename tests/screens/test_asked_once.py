@@ -20,10 +20,10 @@ from screens.session.tier_edits import (
     adjust_tier_presets_to_changed_locations,
     move_selection_to_tier,
 )
-from tests.screens.test_presets import AS_OF, FOUR, SITE
-from tests.support.hospital import HOSPITAL
-from tests.support.rationale import rows
-from tests.support.screen_driver import (
+from tests.support.designs.hospital import HOSPITAL
+from tests.support.designs.preset_designs import AS_OF, FOUR, SITE
+from tests.support.outputs.rationale import rows
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

@@ -29,7 +29,7 @@ from screens.session.design_edits import (
     with_site_or_workload_renamed,
 )
 from tests.support.each import each
-from tests.support.hostile_texts import (
+from tests.support.inputs.hostile_texts import (
     CONTROLS,
     HARMFUL,
     HOSTILE_TEXTS,
@@ -37,7 +37,7 @@ from tests.support.hostile_texts import (
     SYSTEMS,
     TOO_LONG,
 )
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

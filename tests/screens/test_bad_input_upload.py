@@ -18,9 +18,9 @@ from knowledge.text.explanation import problem_text
 from screens.inventory import upload
 from screens.session import draft
 from screens.streamlit_support.escape_markdown import escaped
-from tests.support.bad_input import BAD_INPUT, SOON_READ, BadInput, small
 from tests.support.each import each
-from tests.support.screen_driver import design_of, example, intact_draft, opened
+from tests.support.inputs.bad_input import BAD_INPUT, SOON_READ, BadInput, small
+from tests.support.screens.screen_driver import design_of, example, intact_draft, opened, uploaded
 
 _SHOWN = 20
 THROUGH_THE_PAGE = (
@@ -35,15 +35,6 @@ THROUGH_THE_PAGE = (
     *("picture", "nothing", "tab for indentation", "markup as a word", "braces as a word"),
     *("half a pair as a word", "key that turns the line", "1,000 keys of nothing", "near: key"),
 )
-
-
-def uploaded(at: AppTest, content: bytes, name: str = "design.yaml") -> None:
-    at.session_state["open-a-design"] = True
-    at.run()
-    uploader = at.file_uploader[0]
-    uploader.set_value((name, content, "application/yaml"))
-    at.run()
-    assert not at.exception
 
 
 def problems_shown(at: AppTest) -> list[str]:

@@ -14,10 +14,10 @@ from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import LANGUAGES
 from screens.session.design_edits import Place
-from tests.knowledge.briefing.test_change_preview import TWO_SITES
-from tests.support.hospital import DATABASE, HOSPITAL, SITE
+from tests.support.designs.hospital import DATABASE, HOSPITAL, SITE
+from tests.support.designs.preview_design import TWO_SITES
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.screen_driver import design_of, look_at, opened, plain, take
+from tests.support.screens.screen_driver import design_of, look_at, opened, plain, take
 
 OFFERS = {
     "overview": ("cure-apply",),

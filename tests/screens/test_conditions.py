@@ -7,8 +7,8 @@ import pytest
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.search.proposals.variants import recommended
-from tests.support.screen_driver import design_of, markdown, opened, plain, take
-from tests.support.stated_designs import AS_OF, advice_on
+from tests.support.designs.stated_designs import AS_OF, advice_on
+from tests.support.screens.screen_driver import design_of, markdown, opened, plain, take
 
 
 def overview(language, name):

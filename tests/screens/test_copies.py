@@ -14,7 +14,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.questionnaire import duplicate_workload
 from screens.questionnaire.goto_question import css_class_of_widget
 from screens.session.design_edits import Place, next_free_numbered_names, with_copies_of_workload
-from tests.support.screen_driver import design_of, example, opened
+from tests.support.screens.screen_driver import design_of, example, opened
 
 SQL = Place("workload", ("SQL",))
 

@@ -22,8 +22,8 @@ from screens.session.role_edits import (
     with_workload_product_changed,
 )
 from screens.session.tier_edits import with_default_tiers_if_none
-from tests.support.screen_driver import answer, asking, design_of, example, key, opened
-from tests.support.sized_designs import AS_OF
+from tests.support.designs.sized_designs import AS_OF
+from tests.support.screens.screen_driver import answer, asking, design_of, example, key, opened
 
 WEB = "Web server"
 

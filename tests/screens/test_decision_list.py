@@ -9,9 +9,9 @@ from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.polite import to_polite_japanese
 from knowledge.text.sentences import first_sentence
-from tests.support.choosing import released
-from tests.support.rationale import rows
-from tests.support.screen_driver import design_of, markdown, opened, plain
+from tests.support.jobs.choosing import released
+from tests.support.outputs.rationale import rows
+from tests.support.screens.screen_driver import design_of, markdown, opened, plain
 
 DESIGN = """
 schema: 1

@@ -15,8 +15,8 @@ from screens.session.design_edits import (
 )
 from screens.workloads.grid_state import new_sheet, sheet_with_grid_edits
 from screens.workloads.paste_parser import read_text, workloads_as_csv
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import answer, design_of, key, opened
+from tests.support.designs.one_site import one_site
+from tests.support.screens.screen_driver import answer, design_of, key, opened
 
 CHAIN = one_site(DB={}, APP={"depends_on": "db"}, WEB={"depends_on": "APP"}, LOG={})
 GRAPH = {"APP": ["DB"], "WEB": ["APP"]}

@@ -11,8 +11,8 @@ from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results.document_page import split_into_chapters
 from screens.streamlit_support.escape_markdown import disable_streamlit_extras_in_markdown_line
-from tests.screens.test_presets import TYPED
-from tests.support.screen_driver import opened
+from tests.support.designs.preset_designs import TYPED
+from tests.support.screens.screen_driver import opened
 
 JOINER = "\u2060"
 DESIGN = parse(TYPED).design

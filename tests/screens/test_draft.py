@@ -26,12 +26,12 @@ from screens.session.design_edits import (
     with_missing_required_answers_filled,
     with_one_answer,
 )
-from tests.support.bad_input import SOON_READ, BadInput, small
 from tests.support.each import each
+from tests.support.inputs.bad_input import SOON_READ, BadInput, small
 from tests.support.large_design import large_design
 from tests.support.long_proofs import examples
 from tests.support.random_designs import random_design
-from tests.support.screen_driver import EXAMPLES, example, opened
+from tests.support.screens.screen_driver import EXAMPLES, example, opened
 
 WHOLE_FILE = """\
 schema: 1

@@ -1,7 +1,7 @@
 """The environment is asked where the Developer edition makes it matter."""
 
 from facts.design_file import parse
-from tests.support.screen_driver import design_of, opened
+from tests.support.screens.screen_driver import design_of, opened
 
 DESIGN = """\
 schema: 1

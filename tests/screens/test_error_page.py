@@ -4,7 +4,7 @@ from streamlit.testing.v1 import AppTest
 
 from knowledge.text.catalogue import phrase
 from screens.session.design_edits import blank_design
-from tests.support.screen_driver import design_of, example
+from tests.support.screens.screen_driver import design_of, example
 
 PAGE = """
 from screens.error_page import show_error_page

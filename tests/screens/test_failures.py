@@ -6,15 +6,8 @@ import pytest
 from streamlit.testing.v1 import AppTest
 
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import (
-    asking,
-    example,
-    markdown,
-    opened,
-    plain,
-    show_tab,
-)
+from tests.support.designs.one_site import one_site
+from tests.support.screens.screen_driver import asking, example, markdown, opened, plain, show_tab
 
 
 def shown(at: AppTest) -> str:

@@ -11,7 +11,7 @@ from documents.handover.build.parameters import NOTHING
 from documents.handover.parameters.sheet import parameter_sheet_xlsx
 from screens.results import filled_parameters
 from tests.support.example_advice import advised
-from tests.support.filled_sheet import filled, usual
+from tests.support.inputs.filled_sheet import filled, usual
 
 
 class Upload(io.BytesIO):

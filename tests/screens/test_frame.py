@@ -31,7 +31,7 @@ from screens.session.open_design import EXAMPLES as OFFERED
 from screens.session.open_tab import GRID
 from screens.tabs import _SCREENS
 from tests.support.long_proofs import thinned
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     EXAMPLES,
     answer,
     asking,

@@ -8,7 +8,7 @@ from streamlit.testing.v1 import AppTest
 from knowledge.tables.vsphere_terms import all_vsphere_terms
 from knowledge.text.catalogue import LANGUAGES, glossary_entries, phrase
 from screens.streamlit_support.escape_markdown import escaped, prose, prose_keeping_code_spans
-from tests.support.screen_driver import markdown, opened
+from tests.support.screens.screen_driver import markdown, opened
 
 
 def looked_up(language: str, query: str = "") -> AppTest:

@@ -18,9 +18,9 @@ from knowledge.text.reasons import fact_clause_marked_if_assumed
 from knowledge.text.search.changes import effort_label, question_label_with_subject
 from screens.session.design_edits import Place
 from screens.why.ending import DECISIONS
-from tests.knowledge.test_compare import one_site
-from tests.support.reason_chains import Chains
-from tests.support.screen_driver import (
+from tests.support.designs.one_site import one_site
+from tests.support.knowledge.reason_chains import Chains
+from tests.support.screens.screen_driver import (
     design_of,
     example,
     look_at,

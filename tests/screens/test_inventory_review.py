@@ -23,7 +23,8 @@ from screens.inventory.review import (
     with_product_assigned,
 )
 from screens.session.design_edits import Place, without_site_or_workload
-from tests.support.screen_driver import ROOT, design_of, markdown, opened, plain
+from tests.support.paths import ROOT
+from tests.support.screens.screen_driver import design_of, markdown, opened, plain
 
 LISTED = """\
 VM,Powerstate,CPUs,Memory

@@ -1,15 +1,14 @@
 """The screens keep both sites of a design whose proposal makes one cluster of them."""
 
-from pathlib import Path
-
 import pytest
 
 from facts.design_file import load
 from screens.session.design_edits import Place
 from screens.session.open_tab import TAB_OF
-from tests.support.screen_driver import design_of, look_at, opened, show_tab
+from tests.support.paths import ROOT
+from tests.support.screens.screen_driver import design_of, look_at, opened, show_tab
 
-NEAR_SITES = Path(__file__).parents[1] / "knowledge" / "proposals" / "savings" / "near-sites.yaml"
+NEAR_SITES = ROOT / "tests/knowledge/search/proposals/savings/near-sites.yaml"
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 """The Knowledge view without a browser; `tests/browser/test_knowledge_view.py` has the rest."""
 
 from screens.session.open_tab import RECORDS, knowledge_address
-from tests.support.screen_driver import markdown, opened, plain
+from tests.support.screens.screen_driver import markdown, opened, plain
 
 
 def test_an_address_opens_its_record():

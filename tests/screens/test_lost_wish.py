@@ -15,7 +15,7 @@ from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.polite import to_polite_japanese
 from knowledge.text.sentences import first_sentence
 from screens.session.design_edits import Place
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     example,

@@ -2,7 +2,6 @@
 
 import pytest
 
-from facts.design_file import parse
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.methods.questions import (
     workloads_stating_or_affected_by_need,
@@ -11,17 +10,11 @@ from knowledge.search.methods.questions import (
 from knowledge.search.proposals.variants import recommended
 from screens.session.branch_edits import with_empty_branch_added
 from screens.session.design_edits import Place
-from tests.support.screen_driver import design_of, look_at, markdown, opened, plain
-from tests.support.sized_designs import AS_OF
+from tests.support.designs.head_office import APP, CLUSTER, design_with
+from tests.support.designs.sized_designs import AS_OF
+from tests.support.screens.screen_driver import design_of, look_at, markdown, opened, plain
 
-CLUSTER = "host_count: 3, shared_storage: {iscsi: yes}"
-APP = "{name: APP, site: HQ, product: other}"
 FCI = "{name: DB, site: HQ, product: sql-server, deployment: fci}"
-
-
-def design_with(*workloads, hosts=CLUSTER):
-    site = f"{{name: HQ, host_release: 2025, {hosts}}}"
-    return parse(f"schema: 1\nsites: [{site}]\nworkloads: [{', '.join(workloads)}]").design
 
 
 @pytest.mark.parametrize(("hosts", "asked"), [(CLUSTER, []), ("host_count: 1", ["APP"])])

@@ -13,8 +13,8 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.polite import to_polite_japanese
 from screens.session.design_edits import Place
 from screens.why.ending import NOTES
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import example, markdown, opened, plain
+from tests.support.designs.one_site import one_site
+from tests.support.screens.screen_driver import example, markdown, opened, plain
 
 
 def section(at: AppTest, title: str) -> str:

@@ -6,8 +6,9 @@ import pytest
 
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.search.plan import plan_rows
-from tests.knowledge.proposals.test_smallest_cure import AS_OF, SAN, estate, misses
-from tests.support.screen_driver import design_of, markdown, opened, plain, take
+from tests.support.designs.method_designs import AS_OF, SAN, estate
+from tests.support.jobs.cures import misses
+from tests.support.screens.screen_driver import design_of, markdown, opened, plain, take
 
 
 def stated(*args, **more):

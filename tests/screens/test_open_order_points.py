@@ -5,7 +5,7 @@ import pytest
 from facts.inventory.reading import read_text
 from screens.inventory.intake import Intake
 from screens.inventory.review import new_review, reviewed_design
-from tests.support.screen_driver import markdown, opened, select_owned, show_tab
+from tests.support.screens.screen_driver import markdown, opened, select_owned, show_tab
 
 TWO_SITES = (
     "VM,CPU,RAM,Disk,OS,Site,In scope\n"

@@ -9,7 +9,7 @@ def page():
     from knowledge.search.proposals.variants import recommended
     from screens.results import order
     from screens.session import state
-    from tests.support.sized_designs import AS_OF, sized_design
+    from tests.support.designs.sized_designs import AS_OF, sized_design
 
     if "test-started" not in st.session_state:
         st.session_state["test-started"] = True

@@ -1,7 +1,7 @@
 """Other vendors' products are stated in the step on what is fixed."""
 
 from facts.design_file import parse
-from tests.support.screen_driver import design_of, opened
+from tests.support.screens.screen_driver import design_of, opened
 
 DESIGN = """\
 schema: 1

@@ -7,8 +7,15 @@ import pytest
 from facts.design_file import parse
 from facts.sections.own_words import OwnWords, Reply
 from screens.session.design_edits import Place
-from tests.documents.test_own_words import DESIGN
-from tests.support.screen_driver import design_of, look_at, markdown, opened, plain, show_tab
+from tests.support.designs.authored_design import DESIGN
+from tests.support.screens.screen_driver import (
+    design_of,
+    look_at,
+    markdown,
+    opened,
+    plain,
+    show_tab,
+)
 
 pytestmark = pytest.mark.sweep
 

@@ -6,9 +6,9 @@ from knowledge.briefing.answers.row_decisions import decision_on_row
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from screens.results.overview import decision_list, plan
-from tests.jobs.starts import stored_design
-from tests.jobs.step_checks import assert_plan_delivered, fresh_advice
-from tests.support.screen_driver import design_of, example, markdown, opened, plain, take
+from tests.support.jobs.starts import stored_design
+from tests.support.jobs.step_checks import assert_plan_delivered, fresh_advice
+from tests.support.screens.screen_driver import design_of, example, markdown, opened, plain, take
 
 TWO_FAULTS = stored_design("target-out-of-reach")
 

@@ -5,8 +5,8 @@ import pytest
 from facts.design_file import parse
 from facts.planned.values import answers_of_today, planned_values_by_question
 from screens.session.design_edits import Place
-from tests.support.cures import text_of
-from tests.support.screen_driver import (
+from tests.support.jobs.cures import text_of
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

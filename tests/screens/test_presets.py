@@ -15,35 +15,20 @@ from knowledge.search.comparison.edits import Edit, edits_between
 from knowledge.search.proposals.variants import propose, recommended
 from knowledge.tables.typical_sizes import COMMON, has_only_preset_sizes
 from screens.session.design_edits import (
-    Place,
-    blank_design,
     with_answers_at_place,
     with_copies_of_workload,
     with_site_or_workload_renamed,
 )
 from screens.session.open_tab import STEPS
-from screens.session.role_edits import with_new_workload_for_product, with_workload_product_changed
+from screens.session.role_edits import with_workload_product_changed
 from screens.session.tier_edits import (
     adjust_tier_presets_to_changed_locations,
     move_selection_to_tier,
 )
-from tests.support.screen_driver import answer, design_of, key, opened
+from tests.support.designs.preset_designs import AS_OF, FILES, FOUR, SITE, TYPED, with_roles
+from tests.support.screens.screen_driver import answer, design_of, key, opened
 
-AS_OF, RTO = "2026-12-28", "tolerated.outage"
-FILES, SITE = Place("workload", ("File server",)), Place("site", ("Site 1",))
-TYPED = """\
-schema: 1
-sites: [{name: Main, host_release: 2025}]
-workloads:
-- {name: APP, site: Main, product: other, instances: 4, memory: 8, processors: 2, disk_gb: 100}
-"""
-
-
-def with_roles(*products):
-    design = blank_design("en")
-    for product in products:
-        design = with_new_workload_for_product(design, product, "en")
-    return design
+RTO = "tolerated.outage"
 
 
 def saved(design):
@@ -55,9 +40,6 @@ def saved(design):
 
 def is_clustered(advice):
     return blueprint_of(advice).clusters_at("Site 1")[0].clustered
-
-
-FOUR = with_roles("ad-domain-controller", "file-server", "sql-server", "web-server")
 
 
 @pytest.mark.sweep

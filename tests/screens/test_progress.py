@@ -25,7 +25,7 @@ from screens.session.design_edits import (
     unanswered_required_questions,
     with_missing_required_answers_filled,
 )
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

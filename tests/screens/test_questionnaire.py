@@ -18,7 +18,7 @@ from screens.questionnaire.sections import GROUPS
 from screens.session import design_edits, draft_format, open_design
 from screens.session.design_edits import Place
 from tests.support.long_proofs import thinned
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     EXAMPLES,
     answer,
     asking,

@@ -15,8 +15,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.questions import why_question_is_asked
 from screens.questionnaire.sections import GROUPS, SEARCH
 from screens.session.design_edits import Place
-from tests.jobs.shown_page import shown_page
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,
@@ -27,6 +26,7 @@ from tests.support.screen_driver import (
     opened,
     plain,
 )
+from tests.support.screens.shown_page import shown_page
 
 SITE, SQL, PRINT = (
     Place("site", ("Main",)),

@@ -8,8 +8,9 @@ from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results import cure
 from screens.why.ending import REQUIREMENTS
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import (
+from tests.support.designs.one_site import one_site
+from tests.support.designs.stated_designs import advice_on
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,
@@ -20,7 +21,6 @@ from tests.support.screen_driver import (
     show_tab,
     take,
 )
-from tests.support.stated_designs import advice_on
 
 OPEN = """\
 schema: 1

@@ -1,7 +1,6 @@
 """The seven answers of the result, their reasons, and what can be settled right there."""
 
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -11,7 +10,8 @@ from facts.inventory.scope import leave_out
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results.overview.answer_rows import ROWS
 from screens.session.design_edits import Place, with_site_or_workload_renamed
-from tests.support.screen_driver import (
+from tests.support.paths import ROOT
+from tests.support.screens.screen_driver import (
     answer,
     design_of,
     key,
@@ -210,7 +210,7 @@ def test_many_clusters_are_summed_up_by_site():
 
 @pytest.mark.long_sweep
 def test_an_assumed_daily_change_that_decides_is_asked_first():
-    path = Path(__file__).parents[1] / "knowledge/assessment/recovery_designs/hospital.yaml"
+    path = ROOT / "tests/knowledge/estate/assessment/recovery_designs/hospital.yaml"
     design = parse(path.read_text(encoding="utf-8")).design
     field = key("en", "daily_change_percent", "site", design.sites[0].name, "main")
     assert opened("en", design, "follow-up", answers=False).number_input[0].key == field
@@ -222,7 +222,7 @@ def test_an_assumed_daily_change_that_decides_is_asked_first():
 
 
 def test_a_doubt_about_the_restore_throughput_has_its_field_beside_it():
-    path = Path(__file__).parents[1] / "knowledge/assessment/verdict_designs/small-vm-restore.yaml"
+    path = ROOT / "tests/knowledge/estate/assessment/verdict_designs/small-vm-restore.yaml"
     at = result(parse(path.read_text(encoding="utf-8")).design)
     assert "timed restore" in markdown(at)
     answer(at, key("en", "backup.restore_mb_s", "site", "Main", "cure"), "1100")

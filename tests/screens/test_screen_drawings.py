@@ -10,7 +10,7 @@ from diagrams import rendering
 from facts.design import Design, Entity
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.results import drawings
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     example,

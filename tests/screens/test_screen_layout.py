@@ -14,7 +14,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.text.explanation import decision_label, option_label
 from knowledge.text.polite import to_polite_japanese
 from screens.session.design_edits import Place
-from tests.support.screen_driver import example, look_at, opened, plain
+from tests.support.screens.screen_driver import example, look_at, opened, plain
 
 SITE = Place("site", ("Main",))
 PLAN: dict[str, str | int] = {

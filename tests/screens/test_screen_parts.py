@@ -14,12 +14,7 @@ from screens.common.file_buttons import project_file_stem
 from screens.session import design_edits, draft_format
 from screens.session.design_edits import Place
 from screens.streamlit_support.escape_markdown import escaped, link, prose_keeping_code_spans
-from tests.support.screen_driver import (
-    EXAMPLES,
-    example,
-    intact_draft,
-    plain,
-)
+from tests.support.screens.screen_driver import EXAMPLES, example, intact_draft, plain
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from screens.session import design_edits
 from screens.session.design_edits import Place
 from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     EXAMPLES,
     answer,
     asking,

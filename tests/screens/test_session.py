@@ -23,7 +23,7 @@ from screens.session.design_edits import (
     site_and_workload_places,
 )
 from tests.support.random_designs import values_of
-from tests.support.screen_driver import answer, design_of, example, key, opened
+from tests.support.screens.screen_driver import answer, design_of, example, key, opened
 
 MOST = 200
 

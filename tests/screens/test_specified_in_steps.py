@@ -4,7 +4,7 @@ import pytest
 
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.screen_driver import design_of, opened
+from tests.support.screens.screen_driver import design_of, opened
 
 DESIGN = """
 schema: 1

@@ -9,7 +9,7 @@ from knowledge.text.catalogue import LANGUAGES
 from screens.results.overview.answer_rows import ROWS
 from screens.session.design_edits import Place, with_site_or_workload_renamed
 from screens.session.open_tab import TAB_OF
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     answer,
     asking,
     design_of,

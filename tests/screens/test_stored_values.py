@@ -6,9 +6,8 @@ import pytest
 
 from facts.design_file import parse
 from screens.session import draft_format
-from tests.facts.test_earlier_values import stored
-from tests.screens.test_bad_input_upload import uploaded
-from tests.support.screen_driver import answer, design_of, key, opened, plain
+from tests.support.inputs.earlier_values import stored
+from tests.support.screens.screen_driver import answer, design_of, key, opened, plain, uploaded
 
 ZERO = stored("interval-zero-signed-by-1.5")
 

@@ -13,8 +13,8 @@ from knowledge.search.changes import changes_at_site, design_with_changes
 from knowledge.text.catalogue import LANGUAGES
 from screens.session import design_edits
 from screens.session.design_edits import Place
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import (
+from tests.support.designs.one_site import one_site
+from tests.support.screens.screen_driver import (
     example,
     last_change_lines,
     look_at,

@@ -14,7 +14,7 @@ from screens.session.design_edits import (
     with_site_or_workload_renamed,
     without_site_or_workload,
 )
-from tests.support.screen_driver import answer, asking, design_of, example, key, opened
+from tests.support.screens.screen_driver import answer, asking, design_of, example, key, opened
 
 pytestmark = pytest.mark.sweep
 

@@ -8,7 +8,7 @@ from streamlit.testing.v1 import AppTest
 from cli.judging import today
 from knowledge.search.proposals.variants import propose
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.screen_driver import answer, design_of, key, markdown, opened, take
+from tests.support.screens.screen_driver import answer, design_of, key, markdown, opened, take
 
 
 def answered(language: str) -> AppTest:

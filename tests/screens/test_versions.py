@@ -16,7 +16,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import Place
 from screens.versions import compare
 from tests.support.example_advice import changed
-from tests.support.screen_driver import (
+from tests.support.screens.screen_driver import (
     design_of,
     example,
     look_at,

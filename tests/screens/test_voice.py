@@ -6,8 +6,8 @@ import pytest
 
 from knowledge.text.polite import STOP, to_polite_japanese
 from screens.session.open_tab import TAB_OF
-from tests.knowledge.test_wording import ALL
-from tests.support.screen_driver import example, opened, plain, show_tab
+from tests.support.knowledge.bilingual_texts import ALL
+from tests.support.screens.screen_driver import example, opened, plain, show_tab
 
 PLAIN_FORM = re.compile(
     rf".{{0,8}}(?:[うくぐつぬぶむるだ]|(?<![まで])す|(?<!くださ)い|(?<![まで]し)た){STOP}"

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tests.support.screen_driver import ROOT
+from tests.support.paths import ROOT
 
 pytestmark = pytest.mark.sweep
 

@@ -8,9 +8,16 @@ from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from screens.why.ending import DECISIONS
-from tests.screens.test_method_questions import APP, CLUSTER, design_with
-from tests.support.screen_driver import last_change_lines, markdown, opened, plain, show_tab, take
-from tests.support.sized_designs import AS_OF
+from tests.support.designs.head_office import APP, CLUSTER, design_with
+from tests.support.designs.sized_designs import AS_OF
+from tests.support.screens.screen_driver import (
+    last_change_lines,
+    markdown,
+    opened,
+    plain,
+    show_tab,
+    take,
+)
 
 
 @pytest.mark.sweep

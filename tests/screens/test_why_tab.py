@@ -14,8 +14,8 @@ from screens.session import open_tab
 from screens.session.design_edits import WHOLE, Place
 from screens.session.tier_edits import with_untiered_workloads_in_middle_tier
 from screens.why.ending import NOTES, REQUIREMENTS
-from tests.knowledge.test_compare import one_site
-from tests.support.screen_driver import (
+from tests.support.designs.one_site import one_site
+from tests.support.screens.screen_driver import (
     answer,
     design_of,
     example,

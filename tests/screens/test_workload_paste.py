@@ -11,7 +11,7 @@ from facts.question_bank import Value
 from knowledge.text.catalogue import LANGUAGES
 from screens.session.design_edits import blank_design
 from screens.workloads.paste_parser import Pasted, read_text, workloads_as_csv
-from tests.support.hostile_texts import HOSTILE_TEXTS
+from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
 from tests.support.random_designs import random_design
 
 DESIGN = Design(

@@ -12,7 +12,7 @@ from screens.workloads.cells import COLUMNS, NAME
 from screens.workloads.rows import Reading, Row, read, workload_table_rows
 from tests.support.each import each
 from tests.support.random_designs import random_design
-from tests.support.screen_driver import example
+from tests.support.screens.screen_driver import example
 
 ALL = (NAME, *by_id("workload"))
 TWO_SITES = Design(

@@ -10,7 +10,14 @@ from streamlit.testing.v1 import AppTest
 from facts.design import Entity
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.workloads.paste_parser import read_text, workloads_as_csv
-from tests.support.screen_driver import design_of, example, markdown, opened, plain, show_tab
+from tests.support.screens.screen_driver import (
+    design_of,
+    example,
+    markdown,
+    opened,
+    plain,
+    show_tab,
+)
 
 EXAMPLE = "two-workgroup-hosts-2022"
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.scripts.estate import Estate
-from tests.support.filled_sheet import design_advice
+from tests.support.inputs.filled_sheet import design_advice
+from tests.support.outputs.simulated_estate import Estate
 
 
 @pytest.fixture(scope="session")

@@ -4,8 +4,8 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from tests.scripts.estate import GIB, changed
-from tests.support.filled_sheet import DESIGNS
+from tests.support.inputs.filled_sheet import DESIGNS
+from tests.support.outputs.simulated_estate import GIB, changed
 
 pytestmark = pytest.mark.powershell
 WITNESSES = {"disk": "Physical Disk", "cloud": "Cloud Witness"}

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.scripts.estate import changed
-from tests.support.filled_sheet import DESIGNS
+from tests.support.inputs.filled_sheet import DESIGNS
+from tests.support.outputs.simulated_estate import changed
 
 pytestmark = pytest.mark.powershell
 WRONG_VLAN = {"SwitchName": "Converged", "VlanSetting": {"AccessVlanId": 99}}

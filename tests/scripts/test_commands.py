@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from facts.inventory.reading import read
-from tests.scripts.estate import changed
-from tests.support.filled_sheet import DESIGNS
+from tests.support.inputs.filled_sheet import DESIGNS
+from tests.support.outputs.simulated_estate import changed
 
 pytestmark = pytest.mark.powershell
 ROOT = Path(__file__).parents[2]

@@ -5,7 +5,7 @@ import pytest
 from documents.summaries.imported_inventory import import_inventory_files
 from facts.design_file import parse
 from knowledge.search.proposals.variants import variants
-from tests.scripts.estate import changed
+from tests.support.outputs.simulated_estate import changed
 
 pytestmark = pytest.mark.powershell
 INVENTORY = """VM,vCPU,Memory (GB),Disk (GB),OS,Cluster,Power

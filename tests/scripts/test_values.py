@@ -6,7 +6,7 @@ import pytest
 
 from facts.design_file import parse
 from knowledge.search.proposals.variants import variants
-from tests.support.filled_sheet import DESIGNS
+from tests.support.inputs.filled_sheet import DESIGNS
 
 pytestmark = pytest.mark.powershell
 LABELS = {

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import cache
-from pathlib import Path
 
 from facts.design import Design, Entity
 from facts.design_file import load
@@ -12,8 +11,8 @@ from knowledge.advice import Advice
 from knowledge.guidance import guidance
 from knowledge.reasoning.advisor import advise
 from knowledge.verdicts import FIRM
+from tests.support.paths import ROOT
 
-ROOT = Path(__file__).parents[2]
 AS_OF = "2026-11-22"
 NOTHING: Mapping[str, Value] = {}
 

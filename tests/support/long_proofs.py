@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable
 
 import pytest
 from hypothesis import settings
 
-from tests.conftest import FULL
+FULL = os.environ.get("ADVISOR_FULL") == "1"
+"""Whether the property tests look for new faults, with many more examples; it takes hours."""
 
 
 def groups(count: int) -> list[object]:

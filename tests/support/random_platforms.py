@@ -2,7 +2,7 @@
 
 import random
 
-from tests.support.pictured_designs import SIZE
+from tests.support.designs.pictured_designs import SIZE
 
 _STORAGE = ("s2d", "s2d", "virtual-san", "iscsi", "fc-san")
 _PRODUCTS = (

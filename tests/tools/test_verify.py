@@ -33,7 +33,7 @@ from knowledge.rules import (
 )
 from knowledge.tables.product_support import SupportRow
 from knowledge.verdicts import Judgement, judge_options
-from tests.knowledge.test_rule_base import WIDE
+from tests.support.knowledge.stage_facts import WIDE
 from tools.verify_rules.combinations import covering_rows
 from tools.verify_rules.corpus_checks import (
     contradictions,

@@ -9,7 +9,7 @@ from diagrams.views import VIEWS
 from facts.design_file import load
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.drawn_designs import AS_OF, estate
+from tests.support.designs.drawn_designs import AS_OF, estate
 
 _ROOT = Path(__file__).resolve().parents[2]
 FILE = _ROOT / "tests" / "diagrams" / "digests.txt"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.scenario_files import Scenario, scenarios
+from tests.support.knowledge.scenario_files import Scenario, scenarios
 from tools.docs.guidance_pages import guidance_pages
 
 _SCENARIOS = "../../tests/scenarios"

@@ -14,9 +14,18 @@ from playwright.sync_api import ViewportSize, expect
 
 from benchmarks.harness import pages, servers
 from knowledge.text.catalogue import LANGUAGES
-from tests.browser.draft_of import PATIENCE_S
-from tests.browser.driver import LISTENING, LOCALES, at_rest, popover, settle, tab, why, widget
-from tests.browser.user import User
+from tests.support.browser.draft_of import PATIENCE_S
+from tests.support.browser.driver import (
+    LISTENING,
+    LOCALES,
+    at_rest,
+    popover,
+    settle,
+    tab,
+    why,
+    widget,
+)
+from tests.support.browser.user import User
 
 DOCS, EXAMPLES = servers.ROOT / "docs", servers.ROOT / "examples"
 SCREEN = ViewportSize(width=1366, height=768)

@@ -15,8 +15,8 @@ from unittest.mock import patch
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.reasoning.rule_base import reasoners_by_stage
-from tests.knowledge import test_scenarios, test_source_page
-from tests.support.scenario_files import Scenario, dated_advice, scenarios
+from tests.knowledge.topics import test_scenarios, test_source_page
+from tests.support.knowledge.scenario_files import Scenario, dated_advice, scenarios
 from tools.mutation_testing.knowledge_tests import objection_of_the_tests
 from tools.mutation_testing.mutant import Mutant
 from tools.mutation_testing.reach import Reach

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Sequence
 from types import ModuleType
 from typing import Any
 
-from tests.knowledge import test_knowledge_base, test_rule_base
+from tests.knowledge.topics import test_knowledge_base, test_rule_base
 from tools.verify_rules.rule_base_snapshot import RuleBase
 
 _MODULES = (test_knowledge_base, test_rule_base)

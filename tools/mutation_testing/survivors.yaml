@@ -22,11 +22,11 @@
 "certainty changed: dc-replica-under-verification: unconfirmed to judgement":
   "Both records that it conflicts with are stated and outrank it either way; the certainty changes the wording alone."
 "table changed: oracle-database any host-cluster supported by oracle-certifies-hyper-v: on hyper-v-replica":
-  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/tables/test_method_support.py checks."
 "table changed: dns-server any site-recovery supported by site-recovery-lists-the-product: lost":
-  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/tables/test_method_support.py checks."
 "table changed: exchange standalone site-recovery supported by exchange-listed-for-replica: lost":
-  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/test_method_support.py checks."
+  "No rule reads the row; it is the vendor's statement in the methods table, which tests/knowledge/tables/test_method_support.py checks."
 "range shifted: vendor-pair-may-move-a-mac-address: deployment lost":
   "The only rule that cites the record asks for that deployment itself."
 "option swapped: luns_of_fc_san_belong_to_one_cluster: Task fc-san to shared-sas":
@@ -34,6 +34,6 @@
 "condition dropped: rolling_upgrade_takes_4_storage_pool: host_cluster_chosen":
   "The rule also asks for S2D as the chosen storage, and none is chosen without a host cluster."
 "record lost: linux-has-no-mirroring":
-  "No rule reads the record; the assessment cites it, which tests/knowledge/assessment/test_product_needs.py checks."
+  "No rule reads the record; the assessment cites it, which tests/knowledge/estate/assessment/test_product_needs.py checks."
 "range shifted: linux-has-no-mirroring: deployment lost":
   "No rule reads the record, and the check that cites it asks for this deployment itself."

@@ -14,7 +14,7 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.briefing.assumptions import assumption_text
 from tests.support.finished_designs import finished
 from tests.support.random_systems import AS_OF, random_advice
-from tests.support.screen_driver import markdown, opened, plain
+from tests.support.screens.screen_driver import markdown, opened, plain
 
 MAIN = """
 schema: 1

@@ -29,20 +29,10 @@ from knowledge.text.briefing.change_preview import (
     preview_lines_by_section_title,
 )
 from knowledge.text.catalogue import LANGUAGES
-from tests.support.hospital import DATABASE, HOSPITAL, SITE
+from tests.support.designs.hospital import DATABASE, HOSPITAL, SITE
+from tests.support.designs.preview_design import TWO_SITES
+from tests.support.designs.sized_designs import AS_OF
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.sized_designs import AS_OF
-
-TWO_SITES = """
-schema: 1
-sites:
-  - {name: A, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
-  - {name: B, host_release: 2025, host_count: 1, role: dr}
-workloads:
-  - {name: DB, site: A, product: sql-server, disk_gb: 100, deployment: ag}
-  - {name: APP, site: A, product: other, disk_gb: 100, survive: {site: yes},
-     disaster: {outage: 4 h, loss: 2 min}}
-"""
 
 
 @cache

@@ -16,8 +16,8 @@ from knowledge.tables.warnings import consequences_by_finding
 from knowledge.text.catalogue import LANGUAGES
 from knowledge.text.search.customer_decisions import customer_decision_texts
 from tests.support.finished_designs import finished
+from tests.support.outputs.rationale import chapter, decisions, rows
 from tests.support.random_systems import AS_OF, random_advice
-from tests.support.rationale import chapter, decisions, rows
 
 CLUSTER = "host_release: 2025, host_count: 4, shared_storage: {iscsi: yes}"
 ONE_HOST = "host_release: 2025, host_count: 1"

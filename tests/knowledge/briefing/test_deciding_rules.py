@@ -26,8 +26,8 @@ from knowledge.text.deciding_rules import (
     explain_site_platform,
     explain_system_method,
 )
-from tests.support.example_advice import ROOT
 from tests.support.finished_designs import finished
+from tests.support.paths import ROOT
 from tests.support.random_designs import random_design
 from tests.support.random_systems import AS_OF
 

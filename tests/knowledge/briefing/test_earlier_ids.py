@@ -13,7 +13,7 @@ from knowledge.briefing.plan.earlier_ids import rows_behind_id
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
-from tests.support.choosing import released
+from tests.support.jobs.choosing import released
 
 CAUSES = (
     (Event.HOST, Measure.RTO, Cause.NO_ROOM),

@@ -8,8 +8,8 @@ from knowledge.search.changes import Point
 from knowledge.search.trials import advice_after
 from knowledge.terms import BARRING
 from tests.support.finished_designs import finished
+from tests.support.outputs.rationale import order, rows
 from tests.support.random_systems import AS_OF, random_advice
-from tests.support.rationale import order, rows
 
 DESIGN = """
 schema: 1

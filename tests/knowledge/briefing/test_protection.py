@@ -16,8 +16,8 @@ from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.text.briefing.what_happens import recovery_way_text
 from knowledge.text.catalogue import phrase, wording_catalogue
+from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_systems import random_advice
-from tests.support.workbook_cells import cells_of
 
 SEEDS = range(12)
 NEEDED = {

@@ -24,8 +24,8 @@ from knowledge.search.proposals.variants import propose, recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import explain_method
 from knowledge.text.search.methods import method_row_texts
-from tests.support.example_advice import ROOT
 from tests.support.finished_designs import finished
+from tests.support.paths import ROOT
 from tests.support.random_systems import AS_OF, random_advice, random_systems
 
 DESIGN = """

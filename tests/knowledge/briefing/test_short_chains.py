@@ -17,9 +17,10 @@ from knowledge.search.proposals.variants import recommended
 from knowledge.text.catalogue import phrase
 from knowledge.text.chains import explain_decision, explain_option
 from knowledge.text.search.methods import method_row_texts
+from tests.support.designs.sized_designs import AS_OF
+from tests.support.paths import ROOT
 from tests.support.random_systems import random_advice
-from tests.support.screen_driver import ROOT, example
-from tests.support.sized_designs import AS_OF
+from tests.support.screens.screen_driver import example
 
 
 @pytest.mark.long_repeats(keep_every=3)

@@ -1,5 +1,5 @@
 # What people who do this job asked in public, with the credible answer, in our own words; the newest first.
-# `told` lists what has to stand on the first screen or in the report's summary: tests/knowledge/test_public_questions.py.
+# `told` lists what has to stand on the first screen or in the report's summary: tests/knowledge/topics/test_public_questions.py.
 - name: Servers of 2022 are to be managed in the virtualization mode of Windows Admin Center.
   asked: 2026-08-28
   at: https://github.com/microsoft/Windows-Admin-Center-Ideas-and-Feedback/issues/409

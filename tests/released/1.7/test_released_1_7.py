@@ -1,0 +1,39 @@
+"""What release 1.7.0 (761d7ae4) stored opens whole, and the ids that it gave out still work.
+
+That release wrote every file in the folder. ``decisions.json`` has its ids for each design.
+"""
+
+import json
+
+import pytest
+
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess
+from knowledge.briefing.answers.choosing import find_choice
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.search.comparison.estate import order_list_for_signature
+from tests.support.jobs.choosing import RELEASED, released
+
+DECISIONS = json.loads((RELEASED / "decisions.json").read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("stem", DECISIONS)
+def test_the_design_opens_whole(stem):
+    text = (RELEASED / f"{stem}.yaml").read_text(encoding="utf-8")
+    loaded = parse(text)
+    assert not loaded.problems
+    assert write(loaded.design) == text
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("stem", sorted(DECISIONS, key=lambda stem: "changed.signed" not in stem))
+def test_ids_decisions_and_signed_hardware_hold(stem):
+    design = released(stem)
+    advice = assess(design).advice
+    made = {own.id: own.decision.current for own in numbered_decisions(advice) if own.is_made}
+    assert made == {key: own["made"] for key, own in DECISIONS[stem].items() if own["made"]}
+    for key, decision in DECISIONS[stem].items():
+        for choice in set(decision["choices"]) - {"answer"}:  # that one is taken by typing
+            assert find_choice(advice, key, choice)[1].id == choice
+    if design.signed:
+        assert dict(order_list_for_signature(advice)) == dict(design.signed[-1].ordered)

@@ -1,0 +1,102 @@
+"""What release 1.8.0 (eab454c5) stored opens whole, and the ids that it gave out still work.
+
+That release wrote every file in the folder. ``decisions.json`` has its ids for each design, with
+the keys of the ``rows`` that a miss or refusal stood for, and the ``changes`` of a taken fix.
+"""
+
+import json
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess, load
+from knowledge.briefing.answers.choosing import find_choice
+from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
+from knowledge.briefing.decision_kinds import ACCEPT, Missed, Refused
+from knowledge.search.comparison.estate import order_list_for_signature
+
+RELEASED = Path(__file__).parent
+DECISIONS = json.loads((RELEASED / "decisions.json").read_text(encoding="utf-8"))
+FALSE_FIX = ("missed-4d147096", "cure")
+"""It put a stateful VM behind a load balancer."""
+QUICKEST_FIRST = sorted(DECISIONS, key=lambda stem: not stem.startswith("memory"))
+
+
+@cache
+def advice_on(stem):
+    return assess(load(RELEASED / f"{stem}.yaml")).advice
+
+
+@pytest.mark.parametrize("stem", DECISIONS)
+def test_the_design_opens_whole(stem):
+    text = (RELEASED / f"{stem}.yaml").read_text(encoding="utf-8")
+    loaded = parse(text)
+    assert not loaded.problems
+    assert write(loaded.design) == text
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("stem", QUICKEST_FIRST)
+def test_ids_decisions_and_signed_hardware_hold(stem):
+    advice = advice_on(stem)
+    made = {own.id: own.decision.current for own in numbered_decisions(advice) if own.is_made}
+    assert made == {key: own["made"] for key, own in DECISIONS[stem].items() if own["made"]}
+    assert not unmatched_replies(advice)
+    for key, decision in DECISIONS[stem].items():
+        for choice in set(decision["choices"]) - {"answer"}:  # that one is taken by typing
+            if (key, choice) != FALSE_FIX or not stem.startswith("plant"):
+                assert find_choice(advice, key, choice)[1].id == choice
+    if stem.endswith(".signed"):
+        assert dict(order_list_for_signature(advice)) == dict(advice.design.signed[-1].ordered)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("stem", [stem for stem in QUICKEST_FIRST if ".accepted" in stem])
+def test_an_accepted_miss_accepts_the_same_rows(stem):
+    accepted = {
+        own.id: sorted(list(row.key) for remedy in own.decision.remedies for row in remedy.rows)
+        for own in numbered_decisions(advice_on(stem))
+        if own.is_made and isinstance(own.decision, Missed | Refused)
+    }
+    stored = DECISIONS[stem].items()
+    assert accepted == {key: own["rows"] for key, own in stored if own["made"] == ACCEPT}
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    ("stem", "key"),
+    [
+        (stem, key)
+        for stem in QUICKEST_FIRST
+        for key, own in DECISIONS[stem].items()
+        if "changes" in own
+    ],
+)
+def test_a_taken_fix_keeps_its_changes(stem, key):
+    stored = DECISIONS[stem][key]
+    _, choice = find_choice(advice_on(stem), key, stored["made"])
+    changes = [[own.entity, own.label, own.question, value] for own, value in choice.changes]
+    assert choice.is_current
+    assert changes == stored["changes"]
+
+
+@pytest.mark.sweep
+def test_a_remark_stays_with_its_open_miss():
+    decisions = numbered_decisions(advice_on("another-host.remark"))
+    remarks = [
+        (own.earlier_id, own.reply.remark, own.is_made) for own in decisions if own.reply.remark
+    ]
+    assert remarks == [("missed-0b253e31", "Ask the board in March.", False)]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stem", ["backup-for-replicas", "dhcp-in-azure", "replicated-controllers"])
+def test_a_signed_order_stays_although_we_now_propose_another(stem):
+    test_the_design_opens_whole(f"{stem}.signed")
+    advice = advice_on(f"{stem}.signed")
+    expected = dict(advice.design.signed[-1].ordered)
+    if stem == "dhcp-in-azure":
+        expected["azure-instance// Main"] = "8"  # two controllers and six others, without DHCP
+    assert dict(order_list_for_signature(advice)) == expected

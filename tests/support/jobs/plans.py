@@ -1,0 +1,36 @@
+"""Designs with faults, and applying their plans as a user does."""
+
+from functools import lru_cache
+
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess
+from knowledge.briefing.answers.choosing import design_with_plan
+from tests.support.paths import ROOT
+
+FAULTS = ROOT / "tests/support/designs/faults"
+EXAMPLES = ROOT / "examples"
+HEALTH_CHECK = "health-check-2022"
+
+
+def faulty(stem, *replacements):
+    """A stored design, with some of its words replaced."""
+    folder = EXAMPLES if stem == HEALTH_CHECK else FAULTS
+    text = (folder / f"{stem}.yaml").read_text(encoding="utf-8")
+    for old, new in replacements:
+        assert old in text, old
+        text = text.replace(old, new)
+    return parse(text).design
+
+
+@lru_cache(maxsize=4)
+def advice_on_faulty(stem):
+    return assess(faulty(stem)).advice
+
+
+def reopened(design):
+    return assess(parse(write(design)).design)
+
+
+def after_plan(design):
+    """The result of the file that is saved after Apply all."""
+    return reopened(design_with_plan(assess(design).advice))

@@ -1,0 +1,205 @@
+"""The advisor's page without a browser, for the tests of its screens."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from functools import cache
+from typing import Any
+
+from streamlit.components.v2 import manifest_scanner
+from streamlit.testing.v1 import AppTest, local_script_runner
+
+from facts.design import Design
+from facts.design_file import load
+from knowledge.advice import Advice
+from knowledge.search.proposals.variants import recommended
+from screens.questionnaire.sections import GROUPS
+from screens.session import draft_format
+from screens.session.design_edits import (
+    WHOLE,
+    Place,
+    blank_design,
+    link_places_for_all_site_pairs,
+    site_and_workload_places,
+    with_missing_required_answers_filled,
+)
+from tests.support.paths import ROOT
+
+# Every AppTest looks through all installed packages for components: half a second each.
+manifest_scanner.scan_component_manifests = cache(manifest_scanner.scan_component_manifests)
+_poll_until_finished = local_script_runner.require_widgets_deltas
+
+
+def _wait_until_finished(runner: Any, timeout: float) -> None:
+    """AppTest looks every millisecond whether the page has finished, which slows the page down."""
+    runner._script_thread.join(timeout)
+    _poll_until_finished(runner, 1)
+
+
+local_script_runner.require_widgets_deltas = _wait_until_finished
+
+EXAMPLES = sorted((ROOT / "examples").glob("*.yaml"))
+LOCALES = {"ja": "ja-JP", "en": "en-US"}
+
+
+@cache
+def example(stem: str) -> Design:
+    design = load(ROOT / "examples" / f"{stem}.yaml").design
+    assert design is not None
+    return design
+
+
+@cache
+def _advice_on(stem: str) -> Advice:
+    """What the page would work out first; pages of an example share it, and what is kept in it."""
+    design = with_missing_required_answers_filled(example(stem))
+    return recommended(design, str(design.answers["as_of"]))
+
+
+class _Everything(set[str]):
+    """Keys of the parts of the advice that are open: all but the steps of each why."""
+
+    def __contains__(self, key: object) -> bool:
+        return not str(key).startswith("why\n")
+
+
+def opened(
+    language: str = "ja",
+    design: Design | None = None,
+    tab: str = "why",
+    *,
+    unfold: bool = False,
+    details: bool = False,
+    answers: bool = True,
+    parts: Collection[str] = (),
+) -> AppTest:
+    """The page as a browser of that language would see it, with a design if one is given.
+
+    ``unfold`` opens every part of the questionnaire, ``details`` every part of the advice; neither
+    is worked out while it is closed. ``parts`` are the keys of single parts to open.
+    """
+    at = AppTest.from_file(str(ROOT / "page.py"), default_timeout=600)
+    at.context = {"locale": LOCALES[language]}
+    at.session_state["draft-ask"] = ""  # nobody is there who could hand over a draft
+    if design is not None:
+        at.session_state["design"] = design
+        for path in EXAMPLES:
+            if design is example(path.stem):
+                at.session_state["advice"] = _advice_on(path.stem)
+    at.query_params["screen"] = tab
+    at.session_state["all-answers-open"] = answers
+    if details:
+        at.session_state["opened"] = _Everything()
+    for part in parts:
+        at.session_state[part] = True
+    if unfold:
+        _unfold(at, design or blank_design(language))
+    at.run()
+    assert not at.exception
+    return at
+
+
+def _unfold(at: AppTest, design: Design) -> None:
+    for place in (
+        WHOLE,
+        *site_and_workload_places(design),
+        *link_places_for_all_site_pairs(design),
+    ):
+        for part in GROUPS.get(place.entity, ("link", "title-block", "environment")):
+            at.session_state[f"{place.widget_key}\n{part}"] = True
+
+
+def show_tab(at: AppTest, name: str) -> None:
+    """Go to another screen."""
+    at.query_params["screen"] = name
+    at.run()
+    assert not at.exception
+
+
+def look_at(at: AppTest, place: Place) -> None:
+    """Show the questions and the judgements of a site, workload or link."""
+    at.session_state[f"focus-{place.entity}"] = place
+    at.session_state["focus-last"] = place
+    at.run()
+    assert not at.exception
+
+
+def design_of(at: AppTest) -> Design:
+    found = at.session_state["design"]
+    assert isinstance(found, Design)
+    return found
+
+
+def intact_draft(text: str) -> Design | None:
+    """The design of a draft that is read without any repair."""
+    draft = draft_format.read(text)
+    return None if draft.problems or draft.file else draft.design
+
+
+def key(language: str, question: str, *place: str) -> str:
+    return "\n".join((*place, question, language))
+
+
+def asking(at: AppTest, wanted: str) -> Any:
+    """The widget of that key; raises KeyError when the page does not have it."""
+    for widget in (*at.selectbox, *at.button_group, *at.text_input, *at.number_input, *at.radio):
+        if widget.key == wanted:
+            return widget
+    raise KeyError(wanted)
+
+
+def answer(at: AppTest, wanted: str, value: str | Place | None) -> None:
+    widget = asking(at, wanted)
+    box = f"unknown\n{wanted}"
+    if value == "unknown" and any(checkbox.key == box for checkbox in at.checkbox):
+        at.checkbox(key=box).check()
+    elif widget.type == "text_input":
+        widget.set_value(value or "")
+    elif widget.type != "number_input":
+        widget.set_value(value)
+    else:
+        widget.set_value(int(value) if str(value).isdigit() else None)
+    at.run()
+    assert not at.exception
+
+
+def take(at: AppTest, offer: str, choice: str = "offer-apply") -> AppTest:
+    """Open the dialog by the button of an offer, and press one of the dialog's buttons."""
+    before = design_of(at)
+    at.button(key=offer).click().run()
+    assert not at.exception
+    assert design_of(at) is before, "an offer changes nothing before the dialog is confirmed"
+    at.button(key=choice).click().run()
+    assert not at.exception
+    return at
+
+
+def last_change_lines(at: AppTest) -> list[str]:
+    labels = (popover.proto.popover.label for popover in at.main.get("popover"))
+    return [label for label in labels if label.startswith(("Last change", "直前の変更"))]
+
+
+def select_owned(at: AppTest, site: str, option: str) -> None:
+    """Press one of the things under "What you already have", in English."""
+    choice = asking(at, key("en", "owned", "site", site, "main"))
+    choice.set_value(sorted({*choice.value} ^ {option})).run()
+    assert not at.exception
+
+
+def markdown(at: AppTest) -> str:
+    return "\n".join(one.value for one in at.markdown)
+
+
+def plain(text: str) -> str:
+    """Markdown with its backslashes and word joiners taken away."""
+    return re.sub(r"\\([!-/:-@\[-`{-~])", r"\1", text).replace("\u2060", "")
+
+
+def uploaded(at: AppTest, content: bytes, name: str = "design.yaml") -> None:
+    at.session_state["open-a-design"] = True
+    at.run()
+    uploader = at.file_uploader[0]
+    uploader.set_value((name, content, "application/yaml"))
+    at.run()
+    assert not at.exception
