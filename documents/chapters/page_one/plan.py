@@ -50,7 +50,7 @@ def sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) -> 
 
 
 def _misses_and_alternatives(context: Context) -> Iterator[str]:
-    yield from missed_requirements_table(context, level=4)
+    yield from missed_requirements_table(context, with_heading=False)
     yield from options_of_plan_table(context)
 
 

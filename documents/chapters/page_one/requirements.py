@@ -108,14 +108,17 @@ def _target_now_and_after_cells(
     return [target, value_and_limit_cell(context, today), value_and_limit_cell(context, later)]
 
 
-def missed_requirements_table(context: Context, level: int = 3) -> Iterator[str]:
+def missed_requirements_table(context: Context, *, with_heading: bool = True) -> Iterator[str]:
     """Yield the table of the misses with their reasons, in the order of the briefing."""
     missed = briefing_of(context.advice).misses
     if lines := [line for miss in missed for line in _table_rows_for_miss(context, miss)]:
         head = context.column_headings(
             "event", "whom", "required", "expected", "status", area="front_page"
         )
-        yield from titled_table(context, "effects.misses", head, lines, level)
+        if with_heading:
+            yield from titled_table(context, "effects.misses", head, lines)
+        else:
+            yield from context.table_with_caption(context.text("effects.misses"), head, lines)
 
 
 def value_and_limit_cell(context: Context, entry: Entry) -> str:
