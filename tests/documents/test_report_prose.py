@@ -42,13 +42,6 @@ FAULTS = {
     r"|not taken\. ?$|: [.。]|\(\)",
     "tool's word": r"(?i)workload|ワークロード|and \d+ (?:more|other)",
 }
-SHARED_STEPS = {
-    ("repeated sentence", sentence): (
-        "An off-site backup brings back what it holds, for workloads that can wait."
-    )
-    for sentence in ("The downtime is then 15 min to 1 h.", "停止時間は 15 分～1 時間になる。")
-}
-"""Two systems reach the same outage by different cures, and each cure has to say so."""
 
 
 def faults(text, language):
@@ -89,7 +82,7 @@ def test_no_scenario_reads_as_assembled(part):
             problems |= dict.fromkeys(
                 faults(options_not_taken(advice, language), language), scenario.name
             )
-    assert not problems.items() - SHARED_STEPS.items()
+    assert not problems, list(problems.items())
 
 
 @pytest.mark.parametrize(

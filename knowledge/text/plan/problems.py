@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 
 from knowledge.advice import Advice
@@ -74,13 +74,14 @@ def problem_sentences(
     evidence, barriers = evidence_for(advice, fault), barriers_of(advice, fault)
     if arises_after_earlier_steps(advice, evidence):
         yield SourcedText(phrase("plan.remains", language))
+    refusals = [
+        own for own in fault.settles if isinstance(own, Refused) and not own.is_for_missed_target
+    ]
     if isinstance(fault, Refused) and not (fault.is_for_missed_target and evidence.rows):
-        yield from _refusal_sentences(advice, fault, language)
+        refusals.insert(0, fault)
     elif evidence.rows:
         yield from _miss_sentences(evidence, language, with_reason=not barriers)
-    for own in fault.settles:
-        if isinstance(own, Refused) and not own.is_for_missed_target:
-            yield from _refusal_sentences(advice, own, language)
+    yield from _refusal_sentences(advice, refusals, language)
     for shortage in shortages_settled_by(advice, fault):
         yield from _miss_sentences(shortage, language, with_reason=False)
     for barrier in barriers:
@@ -91,13 +92,22 @@ def problem_sentences(
         yield from map(SourcedText, barred)
 
 
-def _refusal_sentences(advice: Advice, refusal: Refused, language: str) -> Iterator[SourcedText]:
-    kind = "site" if refusal.sites else "workload"
-    for ground, names in grounds_of(advice, refusal):
-        start = bool(ground.option and not ground.finding)
-        whom = display_name_for_subjects(blueprint_of(advice), names, language, kind, start=start)
-        yield SourcedText(refusal_sentence(ground, whom, language))
-        yield from refusal_reason_sentences(ground, language)
+def _refusal_sentences(
+    advice: Advice, refusals: Iterable[Refused], language: str
+) -> Iterator[SourcedText]:
+    """Yield what is refused to whom, and why. Each kind of finding is explained once."""
+    explained, blueprint = set[str](), blueprint_of(advice)
+    for refusal in refusals:
+        kind = "site" if refusal.sites else "workload"
+        for ground, names in grounds_of(advice, refusal):
+            start = bool(ground.option and not ground.finding)
+            whom = display_name_for_subjects(blueprint, names, language, kind, start=start)
+            yield SourcedText(refusal_sentence(ground, whom, language))
+            if ground.finding:
+                if ground.finding.id in explained:
+                    continue
+                explained.add(ground.finding.id)
+            yield from refusal_reason_sentences(ground, language)
 
 
 def _miss_sentences(

@@ -9,7 +9,11 @@ import yaml
 from facts.design import Design, Entity, Link
 from facts.design_file import write
 from facts.question_bank import by_id
+from knowledge.briefing.answers.choosing import design_with_choice
+from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.needed_steps import steps_needed_by
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
@@ -161,6 +165,15 @@ def assert_plans_are_carried_out(after, saved):
         assert change in ordered or from_to_text(change, "en") in steps, change
 
 
+def with_needed_steps(advice, remedy):
+    """The advice after a cure that builds on earlier steps, which choosing it takes too."""
+    for step in plan_of(advice).steps:
+        if remedy in step.best_fix.remedies and steps_needed_by(advice, step.best_fix):
+            numbered = next(own for own in numbered_decisions(advice) if own.id == step.id)
+            return advice_on(write(design_with_choice(advice, numbered, step.best_fix)))
+    return None
+
+
 def identity(row):
     return (row.workload, row.event, row.measure) if row.workload else row.key
 
@@ -183,6 +196,7 @@ def test_a_cure_is_honest(seed):
             if joined:
                 continue  # the second site and its line are now part of the first
             assert_facts_stay(text, saved)
+            after = with_needed_steps(advice, remedy) or after
             missed = {
                 identity(row)
                 for row in assessment_of(after).rows
