@@ -227,7 +227,11 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
         if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
             # We advise against nothing that we have proposed, only against a stated answer.
             stated = [is_stated(advice, point) for point, _ in choices[0].changes]
-            assert any(stated)
+            # Where replicas protect production, an off-site backup is advised but not ordered.
+            is_beside_replicas = choices[0].id == "copy-backup" and any(
+                own.copy for own in briefing_of(advice).blueprint.workloads.values()
+            )
+            assert any(stated) or is_beside_replicas
         for choice in (own for own in choices if not own.is_current and not own.asks):
             assert_choice_acts(advice, numbered, choice)
     for _ in range(15):

@@ -12,7 +12,6 @@ from facts.question_bank import by_id
 from knowledge.briefing.answers.choosing import design_with_choice
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -165,13 +164,16 @@ def assert_plans_are_carried_out(after, saved):
         assert change in ordered or from_to_text(change, "en") in steps, change
 
 
-def with_needed_steps(advice, remedy):
-    """The advice after a cure that builds on earlier steps, which choosing it takes too."""
-    for step in plan_of(advice).steps:
-        if remedy in step.best_fix.remedies and steps_needed_by(advice, step.best_fix):
-            numbered = next(own for own in numbered_decisions(advice) if own.id == step.id)
-            return advice_on(write(design_with_choice(advice, numbered, step.best_fix)))
-    return None
+def after_choosing(advice, remedy):
+    """The advice once the step with a cure is chosen, which takes the steps that it builds on."""
+    step = next(own for own in plan_of(advice).steps if remedy in own.best_fix.remedies)
+    numbered = next(own for own in numbered_decisions(advice) if own.id == step.id)
+    return advice_on(write(design_with_choice(advice, numbered, step.best_fix)))
+
+
+def missed_in(advice):
+    rows = assessment_of(advice).rows
+    return {identity(row) for row in rows if row.status.is_not_met_or_at_risk}
 
 
 def identity(row):
@@ -196,18 +198,12 @@ def test_a_cure_is_honest(seed):
             if joined:
                 continue  # the second site and its line are now part of the first
             assert_facts_stay(text, saved)
-            after = with_needed_steps(advice, remedy) or after
-            missed = {
-                identity(row)
-                for row in assessment_of(after).rows
-                if row.status.is_not_met_or_at_risk
-            }
+            missed = missed_in(after_choosing(advice, remedy))
             assert missed.isdisjoint(map(identity, remedy.rows))
             for later in decisions[place + 1 :]:
-                rows = [
-                    row for own in later for row in own.rows if row.status.is_not_met_or_at_risk
-                ]
-                assert not rows or missed.intersection(map(identity, rows)), rows
+                # A later step may also be for a miss that only a step between them raises.
+                rows = {identity(row) for own in later for row in own.rows} & missed_in(advice)
+                assert not rows or missed & rows, rows
 
 
 def test_the_designs_have_cures_of_every_kind():
