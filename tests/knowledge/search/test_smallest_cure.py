@@ -171,6 +171,8 @@ def check_cures(seed):
             row
             for row in methods.ranked_methods(miss.event)
             if row.is_viable and row.can_replace_chosen
+            # No fix presumes that an unknown application can run in a cluster.
+            if (methods.workload.product, row.id) != ("other", "guest-cluster")
         ]
         if not rows:
             continue
