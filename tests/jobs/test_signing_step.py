@@ -1,6 +1,7 @@
 """Signing changes only the approval, and the signed proposal stays while the design does."""
 
 import random
+import re
 from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
@@ -85,7 +86,13 @@ def cases(paths, mark):
 def test_signing_leaves_chapters_2_to_5_unchanged(path):
     before = fresh_advice(load(path).design)
     after = fresh_advice(signed_and_reopened(before))
-    assert chapters_2_to_5(after) == chapters_2_to_5(before)
+    # The options of a plan move to page one, among the decisions that were left open.
+    table = re.search(r"#### Options for each change\n\n(?:\|.*\n)+\n|$", chapters_2_to_5(before))[
+        0
+    ]
+    assert chapters_2_to_5(after) == chapters_2_to_5(before).replace(table, "")
+    page_one = report(after, "en").partition("\n## 2")[0]
+    assert all(line in page_one for line in table.splitlines()[1:])
     # The design as built, in which two near sites may be one.
     assert_recognised_with_either_signature(replace(after.design, proposed={}))
 
