@@ -71,7 +71,8 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
     ):
         values = {name: answer.value for name, answer in given.items()}
         for name, resolved in given.items():
-            counts = resolved.question.counts_unasked and resolved.status == GIVEN
+            is_owned = resolved.question.counts_if_owned and values.get("standing") == "yes"
+            counts = (resolved.question.counts_unasked or is_owned) and resolved.status == GIVEN
             if counts or is_asked(resolved.question, values) == "yes":
                 yield resolved.question, (*(place or ("design",)), name)
 
