@@ -157,7 +157,8 @@ def group_protection_losses(losses: Sequence[Loss]) -> tuple[tuple[Loss, ...], .
     for loss in losses:
         if loss.was.name in without_method and not loss.changes_method:
             continue
-        methods = [_method_display_key(workload, loss.event) for workload in (loss.was, loss.now)]
+        named = (loss.was, loss.now) if loss.changes_method else ()
+        methods = [_method_display_key(workload, loss.event) for workload in named]
         ways = loss.effect_was.own_way, loss.effect_now.own_way
         alike.setdefault((*methods, loss.effect_was.incident, ways), []).append(loss)
     return tuple(map(tuple, alike.values()))

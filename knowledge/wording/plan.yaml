@@ -72,7 +72,7 @@ if: {en: "If {facts}: {fix}", ja: "{facts}場合: {fix}"}
 if.and: {en: "{one} and {other}", ja: "{one}場合で、かつ{other}"}
 fact: {en: "“{what}” of {who} is “{value}”", ja: "{who}の「{what}」が「{value}」である"}
 relax: {en: "Relax {what}: {change}.", ja: "{what}の緩和: {change}。"}
-relax.with: {en: "Relax {what}: {change}, with {method}.", ja: "{what}の緩和: {change}。方式は{method}とする。"}
+relax.with: {en: "Relax {what}: {change}, with {method}.", ja: "{what}の緩和: {change}、方式は{method}とする。"}
 target.tolerated.outage: {en: "the RTO of {who}", ja: "{who}の RTO"}
 target.tolerated.loss: {en: "the RPO of {who}", ja: "{who}の RPO"}
 target.disaster.outage: {en: "the RTO of {who} for a disaster", ja: "{who}の被災時の RTO"}

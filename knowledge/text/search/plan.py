@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from functools import partial
 from typing import NamedTuple
 
 from knowledge.advice import Advice
@@ -19,10 +20,12 @@ from knowledge.briefing.plan.result import (
     conditions_besides_plan,
     leaves_only_accepted_misses,
 )
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import question_labels_with_subjects
+from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.order import MINOR_KINDS
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.estate.verdict import verdict_conditions_text
@@ -67,7 +70,7 @@ def plan_rows(advice: Advice, language: str) -> tuple[PlanRow, ...]:
 def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
     fault = numbered.decision
     if isinstance(fault, Unanswered):
-        what = question_labels_with_subjects(fault.keys, "", language, None, blueprint_of(advice))
+        what = _questions_text(blueprint_of(advice), fault.keys, language)
         missing = SourcedText(phrase("assessment.missing", language, what=what))
         return PlanRow(numbered, (missing,), "", phrase("plan.enter", language), language)
     assert isinstance(fault, Refused | Missed)
@@ -92,6 +95,11 @@ def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
     return PlanRow(numbered, causes, concession, work, language)
 
 
+def _questions_text(blueprint: Blueprint, keys: Iterable[AnswerKey], language: str) -> str:
+    naming = partial(display_name_for_subjects, blueprint, language=language)
+    return question_labels_with_subjects(keys, "", language, naming, blueprint)
+
+
 def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> Iterator[str]:
     if fault.is_postponed:
         yield phrase("deciding.postponed", language)
@@ -112,9 +120,9 @@ def plan_outcome_sentence(advice: Advice, language: str) -> str:
     plan = plan_of(advice)
     if plan is None:
         return ""
-    partial = phrase("plan.partial", language) if plan.is_partial else ""
+    rest = phrase("plan.partial", language) if plan.is_partial else ""
     if not (count := len(plan.steps)):
-        return partial or phrase("plan.no-steps", language)
+        return rest or phrase("plan.no-steps", language)
     relaxing = sum(step.best_fix.is_concession for step in plan.steps)
     key = f"plan.with.{'one' if count == 1 else 'many'}.{min(relaxing, 2)}"
     changes = phrase(key, language, count=count, relaxing=relaxing)
@@ -130,9 +138,9 @@ def plan_outcome_sentence(advice: Advice, language: str) -> str:
         if is_memory_check_skipped(after.assessment):
             texts.append(phrase("assessment.verdict.unsized", language))
     elif not status.is_known and (keys := answers_needed_by_plan(advice, plan)):
-        what = question_labels_with_subjects(keys, "", language, None, after.blueprint)
+        what = _questions_text(after.blueprint, keys, language)
         texts.append(phrase("plan.to-enter", language, what=what))
-    return join_sentences([*texts, partial], language)
+    return join_sentences([*texts, rest], language)
 
 
 def replaced_order_sentence(advice: Advice, language: str) -> str:
