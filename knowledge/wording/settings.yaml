@@ -77,7 +77,7 @@ storage.shared-sas: {en: It needs no storage network., ja: ホストと直結す
 storage.virtual-san: {en: "It needs no storage system. Its vendor sets the terms.", ja: "ストレージ装置が不要である。構成の条件は、ベンダーの定めによる。"}
 storage.smb3: {en: The hosts have no LUNs to manage., ja: ホストでの LUN の管理が不要である。}
 mirror.hosts: {en: VMs can restart in the other location only if their storage is there too., ja: もう一方の場所で仮想マシンを再起動するには、そこにもストレージが必要である。}
-mirror.storage-replica: {en: "Both locations need the data. The hosts send it over Ethernet, and each side needs log volumes of its own.", ja: 両方の場所にデータが必要である。複製はホストのイーサネットを経由し、双方に専用のログ用ボリュームを設ける。}
+mirror.with-logs: {en: "Both locations need the data. The hosts send it over Ethernet, and each side needs log volumes of its own.", ja: 両方の場所にデータが必要である。複製はホストのイーサネットを経由し、双方に専用のログ用ボリュームを設ける。}
 mirror.arrays: {en: "Both locations need the data. The vendor specifies the supported latency, configuration and failover.", ja: 両方の場所にデータが必要である。対応する遅延、構成、切り替え方法はベンダーが定める。}
 space: {en: "{percent} %", ja: "{percent} %"}
 space.not-saved: {en: "VMs are not saved when a host stops, so memory files need no room.", ja: 状態は保存しないため、メモリ ファイルは見込まない。}

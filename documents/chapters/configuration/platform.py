@@ -171,7 +171,7 @@ def _stretched_storage_replication_cells(context: Context, site: str) -> Cells |
     if cluster.storage.replication.startswith("array"):
         key, record = "arrays", "array-replication-is-the-vendors"
     elif cluster.storage.is_replicated_by_hosts:
-        key, record = "storage-replica", "storage-replica-needs-ports-and-matching-disks"
+        key, record = "with-logs", "storage-replica-needs-ports-and-matching-disks"
     return Cells(
         value, context.with_citations(context.text(f"settings.mirror.{key}"), guidance()[record])
     )
