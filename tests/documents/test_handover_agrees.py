@@ -154,3 +154,9 @@ def test_a_vm_that_fills_the_disks_of_a_host_gets_it_alone(small):
     guests = [Guest(memory=8, disk=950), *[Guest(memory=8, disk=100)] * small]
     large, *others = host_numbers(guests, hosts=2, room=128, disk_room=1000)
     assert large not in others
+
+
+def test_partners_stay_apart_where_disks_are_tight():
+    guests = [Guest(memory=8, disk=950), *[Guest(memory=8, disk=100, apart="AD")] * 2]
+    _, first, second = host_numbers(guests, hosts=2, room=128, disk_room=1000)
+    assert first != second

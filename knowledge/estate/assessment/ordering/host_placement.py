@@ -69,7 +69,7 @@ def host_numbers(
 ) -> list[int]:
     """Return the host of each guest in the best of a few quick distributions.
 
-    Fitting the ``room`` in memory counts most, then fitting the disks, then keeping groups apart,
+    Fitting the ``room`` in memory counts most, then keeping groups apart, then fitting the disks,
     then the even spread of guests that the licences assume, then an even spread of disks.
     """
     return min(
@@ -91,8 +91,8 @@ def _cost_and_numbers(
             hosts,
             key=lambda host: (
                 host.memory + guest.memory > room,
-                host.disk + guest.disk > disk_room,
                 host.groups[guest.apart],
+                host.disk + guest.disk > disk_room,
                 guest.needs_licence and host.licensed >= share,
                 load(host),
             ),
@@ -107,4 +107,4 @@ def _cost_and_numbers(
     memory, licensed, disk = map(
         max, zip(*((h.memory, h.licensed, h.disk) for h in hosts), strict=True)
     )
-    return (max(memory, room), max(disk, disk_room), together, licensed, disk, memory), numbers
+    return (max(memory, room), together, max(disk, disk_room), licensed, disk, memory), numbers
