@@ -12,6 +12,7 @@ from knowledge.estate.assessment.checks.denials import (
     is_status_set_by_denial,
 )
 from knowledge.estate.assessment.evaluate import Assessment
+from knowledge.estate.assessment.failures.timing import longest_lag_of_copy
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.proposals.ranking import requirement_key
@@ -58,6 +59,7 @@ def worst_miss_of_method(
         and (
             (row.workload in part_names and row.event is event)
             or (row.workload in ("", *part_names) and is_worse(row))
+            or (row.workload in part_names and _lags_more_than_before(before, after, name, row))
             or (row.workload in part_names and _denies_support_of_method(after, row, event))
         )
     )
@@ -71,6 +73,14 @@ def worst_miss_of_method(
         ),
         default=None,
     )
+
+
+def _lags_more_than_before(before: Assessment, after: Assessment, name: str, row: Row) -> bool:
+    """Tell whether a faster link would settle a row for the present copy, but not for the new."""
+    if row.reason != Cause.COPY_FALLS_BEHIND or row.required is None:
+        return False
+    present, new = before.blueprint.workloads[name], after.blueprint.workloads[row.workload]
+    return longest_lag_of_copy(present) <= row.required < longest_lag_of_copy(new)
 
 
 def _denies_support_of_method(assessment: Assessment, row: Row, event: Event) -> bool:
