@@ -144,6 +144,8 @@ class Blueprint:
     """The Ethernet ports by site and speed in a signed order that release 1.7 or older began."""
     our_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
     """Those of ``discouraged_wishes`` that we proposed or recommended."""
+    present_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
+    """Those that describe an existing site as it is today, so that nobody need have asked."""
 
     def ground_of(self, subject: str, name: str, cluster: str) -> Ground:
         """Return why a ``site`` or ``workload`` is refused."""

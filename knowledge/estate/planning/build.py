@@ -11,7 +11,9 @@ from itertools import combinations
 
 from facts.answers import GIVEN
 from facts.dependencies import resolve_dependencies
+from facts.design import Design
 from facts.hosts.memory import with_derived_memory_for_vms
+from facts.planned.values import planned_values_by_question
 from facts.question_bank import UNKNOWN
 from facts.sections.prices import Kind
 from facts.versions.earlier_defaults import (
@@ -193,6 +195,7 @@ def _build_blueprint_with_one_cluster_per_site(advice: Advice) -> Blueprint:
         bad_dependencies=tuple(faults),
         discouraged_wishes=discouraged,
         our_discouraged_wishes=_wishes_that_we_proposed(advice, discouraged),
+        present_discouraged_wishes=_wishes_describing_existing_sites(design, clusters, discouraged),
         unconnected=_unconnected_site_pairs(advice, order),
         line_speeds=_stated_link_mbps_by_site_pair(advice, order),
         signed_link_mbps={
@@ -211,6 +214,18 @@ def _wishes_that_we_proposed(
         (name, topic, option)
         for name, topic, option in wishes
         if advice.is_ours(DECISIONS[topic].subject, name, DECISIONS[topic].wish)
+    )
+
+
+def _wishes_describing_existing_sites(
+    design: Design, clusters: Mapping[str, Cluster], wishes: Iterable[tuple[str, str, str]]
+) -> tuple[tuple[str, str, str], ...]:
+    return tuple(
+        (name, topic, option)
+        for name, topic, option in wishes
+        if DECISIONS[topic].subject == "site"
+        and clusters[name].existing
+        and DECISIONS[topic].wish not in planned_values_by_question(design.site(name))
     )
 
 

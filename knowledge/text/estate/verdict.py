@@ -9,7 +9,6 @@ from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.misses import Miss, is_memory_check_skipped
 from knowledge.briefing.standing import Standing
-from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Blueprint
@@ -203,14 +202,10 @@ def discouraged_and_unfollowed_wish_sentences(
     discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
     ours = [Unfollowed(*wish) for wish in blueprint.our_discouraged_wishes]
     theirs = [wish for wish in discouraged if wish not in (*without, *ours)]
-    # What an existing site has was found there, and nobody need have asked for it.
-    sites = {own.site for own in blueprint.clusters.values() if own.existing}
-    found = [
-        own for own in theirs if own.name in sites and DECISIONS[own.decision].subject == "site"
-    ]
+    present = [Unfollowed(*wish) for wish in blueprint.present_discouraged_wishes]
     for key, wishes in (
-        ("wishes.discouraged", [wish for wish in theirs if wish not in found]),
-        ("wishes.existing", found),
+        ("wishes.discouraged", [wish for wish in theirs if wish not in present]),
+        ("wishes.existing", [wish for wish in theirs if wish in present]),
         ("wishes.ours", [wish for wish in ours if wish not in without]),
         ("assessment.unfollowed", blueprint.unfollowed),
     ):
