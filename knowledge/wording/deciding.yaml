@@ -92,7 +92,7 @@ order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}
 order.unsized: {en: "{sign} {name} (to be sized)", ja: "{sign} {name} (数量は未定)"}
 order.raised-line: {en: "{sign} WAN link upgrade to {mbps} Mbps", ja: "{sign} 回線の増速 ({mbps} Mbps へ)"}
-order.upgrade: {en: "{sign} upgrade ({name})", ja: "{sign} 増強 ({name})"}
+order.cancelled: {en: "cancelled: {name}", ja: "取りやめ: {name}"}
 
 # The items of the order list, as they stand beside a signed quantity.
 item.server: {en: "servers", ja: "サーバー"}

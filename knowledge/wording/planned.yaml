@@ -7,7 +7,7 @@ ordered.what: {en: "{what} {values}", ja: "{what}を{values}"}
 ordered.what.host_installed_memory: {en: "memory of each host {values}", ja: "各ホストの搭載メモリを{values}"}
 ordered.what.host_memory: {en: "memory for VMs in each host {values}", ja: "各ホストの仮想マシン用メモリを{values}"}
 ordered.what.adapters: {en: "network ports of each host {values}", ja: "各ホストの NIC ポート数を{values}"}
-ordered.upgrade: {en: "an upgrade ({what})", ja: "増強 ({what})"}
+ordered.upgrade: {en: "an upgrade at {site} ({what})", ja: "{site}の増強 ({what})"}
 ordered.line: {en: "the faster WAN link ({values})", ja: "回線の増速 ({values})"}
 word: {en: "“{value}”", ja: "「{value}」"}
 unit.replica_mbps: &mbps {en: "{value} Mbps", ja: "{value} Mbps"}

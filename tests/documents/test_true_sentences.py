@@ -16,7 +16,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.table import method_table
 from tests.support.jobs.choosing import released, taken
-from tests.support.jobs.plans import after_plan
+from tests.support.jobs.plans import HEALTH_CHECK, after_plan, faulty
 from tests.support.outputs.rationale import chapter
 
 CLUSTER = "host_count: 2, shared_storage: {iscsi: yes}"
@@ -151,3 +151,48 @@ def test_a_controllers_replica_is_not_rated_by_the_times_of_its_partner(loss):
     advice = assess(design(f"{CLUSTER}, local_controller: server", workload)).advice
     row = method_table(advice, "App", "New").method_row(Event.HOST, "hyper-v-replica")
     assert (method_rating(row), basis_of_verdict(row)) == (Rating.DISCOURAGED, Ground.PEER_ANSWERS)
+
+
+@pytest.mark.sweep
+def test_a_planned_value_at_an_existing_site_is_not_called_what_it_has():
+    before = design(EXISTING + ", networks: {iscsi-host: {redundancy: lbfo-team}}")
+    (site,) = before.sites
+    planned = replace(site, today={"networks.iscsi-host.redundancy": "mpio"})
+    text = report(assess(replace(before, sites=(planned,))))
+    assert "as requested" in text
+    assert "The existing platform has" not in text
+
+
+@pytest.mark.sweep
+def test_the_storage_of_two_buildings_has_a_reason_while_its_replication_is_unknown():
+    text = report(assess(design(TWO_BUILDINGS % "unknown" + ", standing: yes, host_count: 4")))
+    assert "only if their storage is there too" in text
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("mbps", [2, 1000])
+@pytest.mark.parametrize(("loss", "does_dfs_suffice"), [("1 h", False), ("7 d", True)])
+def test_a_slow_link_does_not_hide_that_a_method_lags_too_much(mbps, loss, does_dfs_suffice):
+    text = f"""
+schema: 1
+as_of: 2026-12-29
+sites:
+- {{name: Main, host_release: 2025, {EXISTING}}}
+- {{name: Far, role: dr, host_release: 2025}}
+links:
+- {{between: [Main, Far], replica_mbps: {mbps}}}
+workloads:
+- {{name: App, site: Main, product: file-server, processors: 2, memory: 8, disk_gb: 2000,
+   disaster: {{outage: 4 h, loss: {loss}}}, second_copy: {{site: Far, changed_gb: 100}},
+   wishes: {{second_copy: hyper-v-replica}}}}
+"""
+    advice = assess(parse(text).design).advice
+    row = method_table(advice, "App", "New").method_row(Event.HOST, "application")
+    assert (method_rating(row) is Rating.POSSIBLE) == does_dfs_suffice
+
+
+@pytest.mark.sweep
+def test_page_one_says_where_each_upgrade_goes():
+    text = chapter(report(after_plan(faulty(HEALTH_CHECK))), "To buy")
+    assert "at Depot (memory of each host from 128 to 192 GB)" in text
+    assert "at Colo (memory of each host from 96 to 192 GB)" in text

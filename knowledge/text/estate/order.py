@@ -264,6 +264,7 @@ def short_item_text(item: Item, language: str) -> str:
         return phrase(
             "planned.ordered.upgrade",
             language,
+            site=item.change.sites[0],
             what=planned_change_texts_of_item(item, language)[0],
         )
     keys = [f"order.brief.{item.kind}"]

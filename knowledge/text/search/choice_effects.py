@@ -73,7 +73,7 @@ def _signed_item_text(item: Item, sign: str, language: str) -> str:
         return phrase("deciding.order.raised-line", language, sign=sign, mbps=f"{item.count:,}")
     if item.kind is Kind.UPGRADE and item.change:
         name = planned_change_texts_of_item(item, language)[0]
-        return phrase("deciding.order.upgrade", language, sign=sign, name=name)
+        return name if sign == _PLUS else phrase("deciding.order.cancelled", language, name=name)
     keys = [f"deciding.item.{item.kind}.one"] if item.count == 1 else []
     name = first_existing_phrase(
         [*keys, f"deciding.item.{item.kind}"], language, edition=item.of.title()

@@ -86,7 +86,7 @@ def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
 
 @pytest.mark.sweep
 @pytest.mark.parametrize(
-    ("language", "words"), [("en", "would lose the protection by"), ("ja", "による保護がなくなる")]
+    ("language", "words"), [("en", "would no longer be protected by"), ("ja", "保護対象から外れる")]
 )
 def test_the_cure_in_the_rationale_names_the_side_effect(language, words):
     (line, *_) = (
