@@ -185,6 +185,7 @@ reason.figure-in-doubt.processors: {en: "The import was unsure of the number of 
 reason.figure-in-doubt.memory: {en: "The import was unsure of the memory, so its sum may be wrong.", ja: 一覧の取り込みでメモリ容量を確定できなかったため、合計が誤っている可能性がある。}
 reason.figure-in-doubt.disk: {en: "The import was unsure of the disk space: its sum may be wrong, or data disks may be missing.", ja: 一覧の取り込みでディスク容量を確定できなかったため、合計の誤りやデータ ディスクの漏れがある可能性がある。}
 reason.figure-in-doubt.product: {en: "Only its name suggests Exchange, which supports at most {per_core} virtual processors per core; these hosts would exceed that.", ja: "Exchange という判断は名前からの推定にすぎない。Exchange であれば、1 コアあたり仮想プロセッサ {per_core} 個という上限をこのホスト構成は超える。"}
+reason.waits-for-shared-disks: {en: "Another member takes over automatically, but may have to wait until the shared disks are available in its location.", ja: 別のメンバーに自動で切り替わるが、その場所で共有ディスクを使用できるようになるまで待つ場合がある。}
 reason.moves-with-disks: {en: "The VMs first move to another host with their disks, which takes as long as copying them.", ja: 仮想マシンを事前にディスクごと別のホストへ移動する。移動には、ディスクをコピーする時間がかかる。}
 reason.no-space-for-moves: {en: The other hosts lack the disk space for the VMs of a host in maintenance., ja: 残りのホストには、保守するホストの仮想マシンを受け入れるディスクの空きがない。}
 reason.no-room: {en: The remaining hosts lack the capacity to start every VM., ja: 残りのホストには、すべての仮想マシンを起動する空きがない。}

@@ -75,6 +75,7 @@ class Cause(StrEnum):
     NO_ROOM = "no-room"
     NO_ROOM_AT_TARGET = "no-room-at-target"
     MOVES_WITH_DISKS = "moves-with-disks"
+    WAITS_FOR_SHARED_DISKS = "waits-for-shared-disks"
     NO_SPACE_FOR_MOVES = "no-space-for-moves"
     PROVIDER_IS_DOWN = "provider-is-down"
     WAITS_FOR_PROVIDER = "waits-for-provider"

@@ -213,6 +213,11 @@ class Storage:
         return _ASYNCHRONOUS.get(self.replication, self.replication)
 
     @property
+    def is_writable_at_one_location(self) -> bool:
+        """Whether the other location has only a copy, which must first be brought online."""
+        return bool(self.replication_method) and not self.is_active_active
+
+    @property
     def is_replicated_by_hosts(self) -> bool:
         """Whether the hosts send the volumes to the other location, over their network."""
         return self.replication_method == "storage-replica"

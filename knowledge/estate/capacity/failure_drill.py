@@ -234,8 +234,10 @@ class Platform:
         if self.cluster.is_cabled_to_one_switch:
             storage = self.cluster.storage
             if (storage.array_kind or storage.kind) in storage_kind_ids_connected_by(Link.ISCSI):
-                return self._make_failure("switch", NO, {"storage-lost"}, _SWITCHES)
-            return self._make_failure("switch", YES, {"network-lost"}, _SWITCHES)
+                failure = self._make_failure("switch", NO, {"storage-lost"}, _SWITCHES)
+            else:
+                failure = self._make_failure("switch", YES, {"network-lost"}, _SWITCHES)
+            return replace(failure, cuts_off_site=True)
         if "iscsi-host" in single:
             failure = self._make_failure("switch", NO, {"storage-lost"}, _SWITCHES)
         else:

@@ -111,6 +111,8 @@ class Failure:
     causes: frozenset[str] = frozenset()
     """What the failure does to the platform, as facts for the rules on consequences."""
     among_several: bool = False
+    cuts_off_site: bool = False
+    """Whether no server of the site can be reached, including those outside the cluster."""
 
     @property
     def site_or_cluster_name(self) -> str:

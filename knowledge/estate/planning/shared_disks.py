@@ -14,7 +14,7 @@ from knowledge.guidance import figure
 
 NODE_SIZE = "added-node-needs-a-system-disk"
 WITNESS_DISK = "disk-witness-needs-a-disk-of-its-own"
-_FILES = ("vhd-set", "shared-vhdx")
+SHARED_FILES = ("vhd-set", "shared-vhdx")
 
 
 def with_shared_disks_counted_once(
@@ -30,7 +30,7 @@ def with_shared_disks_counted_once(
         return list(nodes)
     system = figure(NODE_SIZE, "disk_gb")
     nodes = _with_used_space_counted_once(nodes, system)
-    lists_own_disks_only = storage not in _FILES or any(
+    lists_own_disks_only = storage not in SHARED_FILES or any(
         "shared-disk" in vm.obstacles for vm in inventory
     )
     measured = {

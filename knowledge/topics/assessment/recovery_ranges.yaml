@@ -28,6 +28,38 @@
     ja: 障害の検出、ゲスト OS の起動、サービスの開始を合わせた時間である。公式の数値は確認できていない。
   values: {shortest_s: 120, longest_s: 300}
   checked: 2026-12-25
+- id: guest-cluster-waits-for-its-volume
+  en: >-
+    Where a stretched cluster has to switch its storage to the other location, allow up to 4 minutes more for the
+    failover of a guest cluster with shared disks.
+  ja: ストレッチ クラスターでストレージをもう一方の場所に切り替える場合、共有ディスクを使うゲスト クラスターのフェールオーバーには、さらに最大 4 分を見込む。
+  sources:
+    - {id: stretch-cluster-shared-storage, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Only one location can write to the shared disks, so the remaining node waits until the copy is online. No official
+      figure was found; the total is that of a restart. Measure it in the acceptance test.
+    ja: 共有ディスクに書き込めるのは一方の場所だけであるため、残ったノードは複製先がオンラインになるまで待機する。公式の数値は確認できていないため、合計で再起動と同じ時間を見込む。受け入れ試験で実測する。
+  values: {wait_s: 240}
+  checked: 2027-01-02
+- id: guest-cluster-waits-for-its-shared-file
+  en: >-
+    Where a stretched cluster has to switch its storage to the other location, allow up to 10 minutes more for the
+    failover of a guest cluster on a VHD Set or shared VHDX.
+  ja: ストレッチ クラスターでストレージをもう一方の場所に切り替える場合、VHD セットまたは共有 VHDX を使うゲスト クラスターのフェールオーバーには、さらに最大 10 分を見込む。
+  sources:
+    - {id: storage-resiliency-blog, section: Shared VHDX}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft says that Hyper-V detaches a shared virtual disk that it cannot reach, and looks for it again every 10
+      minutes. We assume that the switch can cause this on all nodes. Measure it in the acceptance test.
+    ja: Microsoft によると、Hyper-V はアクセスできなくなった共有仮想ディスクを切り離し、10 分ごとに再接続を試みる。ストレージの切り替え中は、すべてのノードでこれが起こり得ると想定する。受け入れ試験で実測する。
+  values: {wait_s: 600}
+  checked: 2027-01-02
 - id: manual-failover-within-an-hour
   en: >-
     Plan 15 to 60 minutes for a failover that an operator has to start.

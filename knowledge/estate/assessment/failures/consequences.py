@@ -53,6 +53,7 @@ RECOVERS = State(what="recovers")
 NEEDS_HOST = State(what="needs-host")
 NEEDS_TARGET = State(what="needs-target")
 NEEDS_SPACE = State(what="needs-space")
+NEEDS_SHARED_DISKS = State(what="needs-shared-disks")
 DOWN = State(what="down")
 DELAYED = State(what="delayed")
 SURVIVAL_MISSED = State(what="survival-missed")
@@ -250,6 +251,12 @@ OUTCOMES = _rules_in_settlement_stage(
     ),
     _rule_concluding_cause(
         Cause.NO_SPACE_FOR_MOVES, when(NEEDS_SPACE, volumes_full=YES), then=DOWN, cites=_WITH_DISKS
+    ),
+    _rule_concluding_cause(
+        Cause.WAITS_FOR_SHARED_DISKS,
+        when(State(what=Mechanism.TAKEOVER), shared_disks_switch=YES),
+        then=NEEDS_SHARED_DISKS,
+        cites="guest-cluster-waits-for-its-volume",
     ),
     _rule_concluding_cause(Cause.NO_ROOM, when(NEEDS_HOST, hosts_full=YES), then=DOWN, cites=_ROOM),
     _rule_concluding_cause(

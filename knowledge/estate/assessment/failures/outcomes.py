@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from facts.products import Trait, has_trait
 from facts.value_class import copy_with_changed_fields, value_class
-from knowledge.estate.assessment.causes import BY_COPY, Mechanism
+from knowledge.estate.assessment.causes import BY_COPY, Cause, Mechanism
 from knowledge.estate.assessment.checks.offsite import PLANNED_WAYS
 from knowledge.estate.assessment.failures import timing
 from knowledge.estate.assessment.failures.consequences import (
@@ -148,6 +148,9 @@ class OwnOutcomes:
         cluster = self.estate.blueprint.clusters[workload.cluster]
         work = self.estate.startup_work[workload.name]
         outage, outage_record = timing.estimate_outage(mechanism, workload, self.failure, work)
+        if any(step.cause is Cause.WAITS_FOR_SHARED_DISKS for step in steps):
+            disks = self.estate.blueprint.choice("guest_storage", workload.name).option
+            outage, outage_record = timing.with_wait_for_shared_disks(outage, disks)
         loss, loss_record, loss_reason = self._data_loss_of_recovery(workload, mechanism, facts)
         if mechanism in PLANNED_WAYS:
             recovery = self.estate.backup_or_azure_recovery(mechanism, workload.name)

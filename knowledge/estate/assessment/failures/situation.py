@@ -257,6 +257,8 @@ class Estate:
             and self._count_lost_vms(members, failure, all_hosts_stop, workload.machines) < members
         ):
             yield "partner-left"
+            if self._must_shared_disks_change_location(workload, failure):
+                yield "shared-disks-switch"
         if failure.id == Event.MAINTENANCE:
             if failure.id in workload.hosts_cover:
                 yield "movable"
@@ -267,6 +269,15 @@ class Estate:
             yield "restartable"
         elif "host-down" in failure.causes and any(vm.unclustered for vm in workload.machines):
             yield "unclustered"
+
+    def _must_shared_disks_change_location(self, workload: Workload, failure: Failure) -> bool:
+        """Tell whether the lost location may have held the only writable copy of shared disks."""
+        return (
+            workload.guest_layer == "guest-cluster"
+            and _stops_one_of_two_locations(failure)
+            and self.blueprint.clusters[workload.cluster].storage.is_writable_at_one_location
+            and self.blueprint.choice("guest_storage", workload.name).option != "s2d"
+        )
 
     def _do_hosts_detect_guest_fault(self, workload: Workload, event: Event) -> bool:
         """Tell whether the hosts react to a fault in the guest.
@@ -340,7 +351,7 @@ class Estate:
             self.blueprint.workloads[name] for name in self.blueprint.directories[workload.site]
         ]
         # nobody has said where a controller outside the design stands
-        reaches_servers = failure.id in ("site", *PLACES) or self._loses_only_switch(failure)
+        reaches_servers = failure.id in ("site", *PLACES) or failure.cuts_off_site
         in_doubt = worst and reaches_servers
         if any(peer.outside_controller for peer in peers) and not in_doubt:
             return True
@@ -354,13 +365,6 @@ class Estate:
         controllers = self.blueprint.controllers_of_site_domain(workload.site)
         return self._does_any_controller_survive(controllers, failure, all_hosts_stop)
 
-    def _loses_only_switch(self, failure: Failure) -> bool:
-        """Tell whether a failure takes the one switch to which all servers of a site are cabled."""
-        return (
-            failure.id == "switch"
-            and self.blueprint.clusters[failure.cluster].is_cabled_to_one_switch
-        )
-
     def keeps_local_controller(
         self, workload: Workload, failure: Failure, facts: frozenset[str]
     ) -> bool:
@@ -369,7 +373,7 @@ class Estate:
         A controller outside the design counts too, unless the whole site is lost.
         """
         blueprint, site = self.blueprint, workload.site
-        if site == failure.site and self._loses_only_switch(failure):
+        if site == failure.site and failure.cuts_off_site:
             return False
         peers = (blueprint.workloads[name] for name in blueprint.directories[site])
         outside = any(peer.outside_controller and peer.site == site for peer in peers)
@@ -383,7 +387,7 @@ class Estate:
     def _does_any_controller_survive(
         self, controllers: Iterable[Machine], failure: Failure, all_hosts_stop: bool
     ) -> bool:
-        hit, cut_off = [], failure.site if self._loses_only_switch(failure) else None
+        hit, cut_off = [], failure.site if failure.cuts_off_site else None
         for vm in controllers:
             if self._can_run_on_cluster(self.blueprint.workloads[vm.workload], vm.cluster):
                 site = self.blueprint.clusters[vm.cluster].site

@@ -25,6 +25,7 @@ from knowledge.estate.capacity.failures import SITE_LOSSES, Failure, Span
 from knowledge.estate.capacity.replica_line import lag_seconds_from_link_backlog
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.planning.guest_groups import is_group_on_linux
+from knowledge.estate.planning.shared_disks import SHARED_FILES
 from knowledge.guidance import figure
 from knowledge.tables.log_backups import SHIPPING_LAG, log_backup_record_id, ships_logs
 
@@ -41,6 +42,8 @@ _MANY_RESTARTS = "many-machines-restart-in-waves"
 _MANY_STARTS = "manual-failover-grows-with-the-machines"
 _LAYERS = "manual-failover-grows-with-the-layers"
 _LINUX = "linux-group-is-failed-over-by-hand"
+_VOLUME = "guest-cluster-waits-for-its-volume"
+_SHARED_FILE = "guest-cluster-waits-for-its-shared-file"
 MEASURED = "measured-time-replaces-the-range"
 
 _AUTOMATIC = (Mechanism.OTHER_CONTROLLER, Mechanism.TAKEOVER, Mechanism.COPY_TAKEOVER)
@@ -82,6 +85,12 @@ def estimate_outage(
     return _extend_upper_end_for_amount(queued, _LAYERS, work.layers)
 
 
+def with_wait_for_shared_disks(takeover: Span, guest_storage: str) -> TimeEstimate:
+    """Return the takeover of a guest cluster whose disks may have been in the lost location."""
+    record = _SHARED_FILE if guest_storage in SHARED_FILES else _VOLUME
+    return TimeEstimate((takeover[0], takeover[1] + figure(record, "wait_s")), record)
+
+
 def worst_case_seconds_of_quickest_manual_recovery() -> int:
     """Return the smallest upper end among the planning ranges of all manual recoveries."""
     return min(figure(record, "longest_s") for record in (_MANUAL, *OFFSITE_WAYS.values()))
@@ -95,6 +104,11 @@ def manual_failover_outage_for_one_vm() -> TimeEstimate:
 def replica_outage_and_data_loss(workload: Workload, copy: Copy) -> tuple[Span, Span]:
     """Return the outage and the data loss of one VM that is started from its replica."""
     return _time_range_from_record(_MANUAL).seconds, _asynchronous_copy_lag(workload, copy).seconds
+
+
+def longest_lag_of_copy(workload: Workload) -> float:
+    """Return the most seconds that a workload's copy lags if its link keeps up; or infinity."""
+    return _data_loss_of_copy(workload, workload.copy, None).seconds[1] if workload.copy else inf
 
 
 def restart_outage(workload: Workload, *, host_down: bool, among: int = 0) -> TimeEstimate:

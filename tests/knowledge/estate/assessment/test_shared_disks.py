@@ -1,10 +1,12 @@
-"""The shared disks of a guest cluster are sized, copied and ordered once."""
+"""The shared disks of a guest cluster are sized, copied and ordered once, and have one place."""
 
 from dataclasses import replace
 
 import pytest
 
+from facts.design_file import parse
 from facts.sections.machines import Machine
+from hyperv_ha_advisor import assess
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.order_notes import hardware_notes
 from knowledge.search.proposals.variants import recommended
@@ -82,3 +84,41 @@ def test_listed_nodes_lose_only_what_they_repeat(disks, obstacles, storage, expe
         for number, disk in enumerate(disks)
     )
     assert stored_gb(assessed({"DB": {**FCI, **on(storage)}}, listed)) == expected
+
+
+TWO_BUILDINGS = """\
+schema: 1
+as_of: 2026-12-29
+sites:
+- {name: Main, host_release: 2025, host_count: 4, host_cores: 16, host_memory: 256,
+   shared_storage: {iscsi: yes}, witness: {two_places: yes, azure: yes},
+   places: {replication: %s, round_trip: up-to-5}}
+workloads:
+- {name: DB, site: Main, product: sql-server, %s, processors: 4, memory: 32, disk_gb: 500,
+   tolerated: {outage: 3 min}, disaster: {outage: 3 min, loss: 0}}
+"""
+ON_VHD_SET = "deployment: fci, wishes: {guest_storage: vhd-set}"
+ON_ISCSI = "deployment: fci, guest_storage: {iscsi: yes}, wishes: {guest_storage: iscsi}"
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    ("replication", "workload", "minutes"),
+    [
+        ("storage-replica", ON_VHD_SET, 1 + 10),  # Hyper-V retries a lost file every 10 minutes
+        ("array", ON_VHD_SET, 1 + 10),
+        ("array", ON_ISCSI, 1 + 4),
+        ("array-active, arbiter: third-place", ON_VHD_SET, 1),
+        ("storage-replica", "deployment: ag", 1),
+    ],
+)
+def test_a_guest_cluster_waits_for_disks_that_were_writable_only_in_the_lost_building(
+    replication, workload, minutes
+):
+    result = assess(parse(TWO_BUILDINGS % (replication, workload)).design)
+    outages = {row.event: row for row in result.assessment.rows if row.measure == "rto"}
+    building = outages["site-loss"]
+    assert building.achieved == (10, minutes * 60)
+    assert building.status == ("met" if minutes <= 3 else "at-risk")
+    assert (building.reason == "waits-for-shared-disks") == (minutes > 1)
+    assert outages["host-loss"].achieved == (10, 60)
