@@ -23,8 +23,8 @@ def require_restore(user, role):
 @pytest.mark.parametrize(
     ("language", "site", "yes", "cure"),
     [
-        pytest.param("en", "Site 1", "Yes", "to 30 days", marks=pytest.mark.slow),
-        ("ja", "サイト 1", "はい", "30 日にする"),
+        pytest.param("en", "Site 1", "Yes", "14 → 30 days", marks=pytest.mark.slow),
+        ("ja", "サイト 1", "はい", "14 → 30 日"),
     ],
 )
 def test_too_short_a_retention_is_reported_with_its_cure(open_page, language, site, yes, cure):
