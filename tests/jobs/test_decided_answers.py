@@ -320,3 +320,30 @@ def test_a_tiny_recovery_site_gets_its_ordinary_switch_back_with_its_one_host():
         assert [item.of for item in items if (item.site, item.kind) == ("Depot", "switch")] == [
             "1g"
         ]
+
+
+REPLICATED_LATER = """
+schema: 1
+as_of: 2027-01-02
+sites:
+- {name: Main, host_release: 2025}
+%s
+workloads:
+- {name: ERP, site: Main, product: dynamics, processors: 2, memory: 8, disk_gb: 90, %s}
+"""
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("condition", ["unstated-database", "unstated-controller-at-site"])
+def test_a_kept_backup_outlasts_a_denial_that_is_taken_back(condition):
+    alone = parse(REPLICATED_LATER % ("", "tolerated: {outage: 4 h}")).design
+    kept = taken(alone, "site-loss", "copy-backup")
+    far = "- {name: Far, role: dr, host_release: 2025}"
+    replicated = parse(REPLICATED_LATER % (far, "disaster: {outage: 4 h, loss: 1 h}")).design
+    design = replace(replicated, own_words=kept.own_words)
+    back = taken(taken(design, condition, "deny"), condition, "assume")
+    stores = [
+        sum(ordered(own, "backup-capacity", site) for site in ("Main", "Far"))
+        for own in (replicated, design, back)
+    ]
+    assert stores == [0, 1, 1]

@@ -37,7 +37,7 @@ _PLATFORM = "wishes.platform"
 
 
 def with_proposals_held(design: Design, more: Decided) -> Design:
-    """Return the design with more proposals decided, in place of earlier decisions on them."""
+    """Return the design with more proposals decided, in place of decisions that differ."""
     if not any(more.values()):
         return design
 
@@ -48,10 +48,12 @@ def with_proposals_held(design: Design, more: Decided) -> Design:
             adopted={key: own for key, own in entity.adopted.items() if new.get(key, own) == own},
         )
 
+    # A record keeps what stays as it decided, so that it still holds after choosing back.
+    added = as_held_answers(more)
     words = design.own_words.holding_only(
-        lambda own: own.question not in more.get((own.entity, own.names), ())
+        lambda own: own in added or own.question not in more.get((own.entity, own.names), ())
     )
-    held = (*words.replies.get(PENDING, Reply()).held, *as_held_answers(more))
+    held = tuple(dict.fromkeys((*words.replies.get(PENDING, Reply()).held, *added)))
     return replace(
         design,
         sites=tuple(yielding("site", site) for site in design.sites),
