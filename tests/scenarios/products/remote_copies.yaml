@@ -69,6 +69,18 @@
   expect:
     decisions: {second_copy of DC1: application, second_copy of DC2: nothing}
 
+- name: A wish for a backup does not make it a need of a controller whose neighbour has a partner at another site.
+  covers: [site-loss-needs-a-copy-elsewhere]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: Sub, role: dr, host_release: 2022, host_count: 2}
+    workloads:
+      - {name: DC1, site: Main, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}, second_copy: {site: Sub}}
+      - {name: DC2, site: Main, product: ad-domain-controller, deployment: multi-master, survive: {site: yes}, wishes: {second_copy: backup-restore}}
+  expect:
+    verdicts: {nothing of second_copy of DC1: insufficient, nothing of second_copy of DC2: suitable}
+
 - name: A basic availability group of two has no third replica, so it ships its logs to the other site.
   covers: [sql-standard-has-two-members]
   design: |

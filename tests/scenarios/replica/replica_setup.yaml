@@ -135,6 +135,18 @@
       - replica-on-an-older-release of F
     tasks: [keep-machine-version of A, keep-machine-version of D, keep-machine-version of F]
 
+- name: A backup that is restored on hosts of an older release needs their configuration version too.
+  covers: [replica-host-runs-the-machine-version]
+  design: |
+    sites:
+      - {name: Main, host_release: 2019, host_count: 2, shared_storage: {fc-san: yes}, offsite: {backup: yes}}
+      - {name: DR, role: dr, host_release: 2016, host_count: 1}
+    workloads:
+      - {name: APP, site: Main, product: other, survive: {site: yes}, second_copy: {site: DR}, wishes: {second_copy: backup-restore}}
+  expect:
+    decisions: {second_copy of APP: backup-restore}
+    tasks: [keep-machine-version of APP]
+
 - name: On a younger release the replica starts, and the way back stays open while nobody raises the version.
   covers: [replica-host-runs-the-machine-version]
   design: |
