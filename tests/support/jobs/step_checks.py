@@ -80,16 +80,21 @@ def _decisions_and_answers(advice):
     ) + Counter(lapsed=len(unmatched_replies(advice)))
 
 
+def _trades_hidden_by_plan(advice, *, shown_in):
+    """Return the open trades that are not asked only because the plan removes them."""
+    plan = plan_of(advice)
+    hidden = {own.id for own in trades_of(advice)} - {own.id for own in trades_of(plan.after)}
+    hidden -= {own.id for own in numbered_decisions(advice)}
+    return [("Trade", False, "", "") for own in numbered_decisions(shown_in) if own.id in hidden]
+
+
 def _assert_same_decisions(before, after, step):
     was, now = map(_decisions_and_answers, (before, after))
     if step == "signing" and (plan := plan_of(before)) and plan.steps:
-        # A plan may drop what is only proposed, but keeps what is signed: its trade then shows.
+        # A plan may drop what is only proposed, but keeps what is signed, so it can differ.
         assert [own.id for own in trades_of(before)] == [own.id for own in trades_of(after)]
-        hidden = {own.id for own in trades_of(before)} - {own.id for own in trades_of(plan.after)}
-        hidden -= {own.id for own in numbered_decisions(before)}
-        was.update(
-            ("Trade", False, "", "") for own in numbered_decisions(after) if own.id in hidden
-        )
+        was.update(_trades_hidden_by_plan(before, shown_in=after))
+        now.update(_trades_hidden_by_plan(after, shown_in=before))
     _assert_same(was, now, f"{step} changed the decisions or their answers")
 
 
