@@ -59,7 +59,10 @@ def worst_miss_of_method(
         and (
             (row.workload in part_names and row.event is event)
             or (row.workload in ("", *part_names) and is_worse(row))
-            or (row.workload in part_names and _lags_more_than_before(before, after, name, row))
+            or (
+                row.workload in part_names
+                and _only_new_copy_lags_too_much(before, after, name, row)
+            )
             or (row.workload in part_names and _denies_support_of_method(after, row, event))
         )
     )
@@ -75,7 +78,9 @@ def worst_miss_of_method(
     )
 
 
-def _lags_more_than_before(before: Assessment, after: Assessment, name: str, row: Row) -> bool:
+def _only_new_copy_lags_too_much(
+    before: Assessment, after: Assessment, name: str, row: Row
+) -> bool:
     """Tell whether a faster link would settle a row for the present copy, but not for the new."""
     if row.reason != Cause.COPY_FALLS_BEHIND or row.required is None:
         return False

@@ -145,21 +145,12 @@ class OwnOutcomes:
         mechanism, down, steps = _conclusion_from_facts(
             facts, votes and (votes.fewest, votes.before)
         )
-        cluster = self.estate.blueprint.clusters[workload.cluster]
-        work = self.estate.startup_work[workload.name]
-        outage, outage_record = timing.estimate_outage(mechanism, workload, self.failure, work)
-        if any(step.cause is Cause.WAITS_FOR_SHARED_DISKS for step in steps):
-            disks = self.estate.blueprint.choice("guest_storage", workload.name).option
-            outage, outage_record = timing.with_wait_for_shared_disks(outage, disks)
+        outage, outage_record = self._outage_of_recovery(workload, mechanism, steps)
         loss, loss_record, loss_reason = self._data_loss_of_recovery(workload, mechanism, facts)
         if mechanism in PLANNED_WAYS:
             recovery = self.estate.backup_or_azure_recovery(mechanism, workload.name)
-            outage, loss = recovery.outage, recovery.loss if workload.stateful else loss
-            outage_record = loss_record = PLANNED_WAYS[mechanism]
-        if seconds := timing.measured_outage_seconds(
-            mechanism, workload, cluster, self.failure, outage
-        ):
-            outage, outage_record = (seconds, seconds), timing.MEASURED
+            loss = recovery.loss if workload.stateful else loss
+            loss_record = PLANNED_WAYS[mechanism]
         # without a copy, what was on a lost host or site is gone with it
         keeps_disks = self.failure.id in _KEEP_DISKS or "disks-left" in facts
         is_data_gone = down and not mechanism and workload.stateful and not keeps_disks
@@ -183,6 +174,23 @@ class OwnOutcomes:
         )
         worst = copy_with_changed_fields(best, own_outage=times[1], outage=times[1], loss=losses[1])
         return BestAndWorst(best, worst)
+
+    def _outage_of_recovery(
+        self, workload: Workload, mechanism: Mechanism | None, steps: Sequence[Step]
+    ) -> timing.TimeEstimate:
+        """Return how long a recovery takes: as a test has measured it, or else as planned."""
+        blueprint, work = self.estate.blueprint, self.estate.startup_work[workload.name]
+        planned = timing.estimate_outage(mechanism, workload, self.failure, work)
+        if any(step.cause is Cause.WAITS_FOR_SHARED_DISKS for step in steps):
+            disks = blueprint.choice("guest_storage", workload.name).option
+            planned = timing.with_wait_for_shared_disks(planned.seconds, disks)
+        if mechanism in PLANNED_WAYS:
+            recovery = self.estate.backup_or_azure_recovery(mechanism, workload.name)
+            planned = timing.TimeEstimate(recovery.outage, PLANNED_WAYS[mechanism])
+        measured = timing.measured_outage_seconds(
+            mechanism, workload, blueprint.clusters[workload.cluster], self.failure, planned.seconds
+        )
+        return timing.TimeEstimate((measured, measured), timing.MEASURED) if measured else planned
 
     def _calls_for_azure(self, workload: Workload, facts: frozenset[str]) -> bool:
         """Tell whether the failure takes a workload's site, or the only host that it has."""
