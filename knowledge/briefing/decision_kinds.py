@@ -120,7 +120,7 @@ class Choice:
 
     @property
     def trial(self) -> TriedFix:
-        """The trial of a fix. Only the second fix of a large design is offered without one."""
+        """The trial of a fix. The other choices have none."""
         assert self.tried
         return self.tried
 

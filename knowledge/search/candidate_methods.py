@@ -26,7 +26,7 @@ from knowledge.search.methods.designs import (
 )
 from knowledge.search.methods.new_site import upgrade_for_new_site
 from knowledge.search.methods.rows import Method, verdict_of_objection
-from knowledge.search.methods.table import OFFERED, MethodTable, method_table
+from knowledge.search.methods.table import OFFERED, MethodTable, method_table_on_whole_design
 from knowledge.search.methods.unblocking import ways_out_for_method
 from knowledge.search.what_if.cluster_blockers import replacement_controllers
 from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
@@ -54,13 +54,7 @@ class MethodUse:
 
     @cached_property
     def advice(self) -> Advice:
-        """The advice once the method is used.
-
-        For a large design, it covers only the part of the design on which the table tried the
-        method.
-        """
-        if self.table.on_excerpt:
-            return self.row.advice
+        """The advice once the method is used."""
         return self.table.advice_with_method(self.row, self.needs)
 
     def is_used_in_advice(self, advice: Advice) -> bool:
@@ -84,7 +78,7 @@ class MethodUse:
             return
         yield from self.needs
         before, after = (
-            design_with_changes(self.table.trial_base_advice.design, self.needs),
+            design_with_changes(self.table.advice.design, self.needs),
             self.advice.design,
         )
         pairs = [("site", site, after.site(site.name)) for site in before.sites]
@@ -96,7 +90,10 @@ class MethodUse:
 
     def design(self, new_site: str, alike: Iterable[str] = ()) -> Design:
         """Return the whole design with the method, which the workloads ``alike`` get too."""
-        table, row = method_table(self.table.advice, self.table.name, new_site), self.row
+        table, row = (
+            method_table_on_whole_design(self.table.advice, self.table.name, new_site),
+            self.row,
+        )
         after = table.advice_with_method(row, self.needs)
         design, other = (
             after.design,
@@ -135,7 +132,7 @@ def refused_methods_with_way_out(advice: Advice, target: Row) -> list[MethodUse]
     uses = [
         MethodUse(table, way.row, way.changes)
         for table, row in _other_methods_to_try_for_row(advice, target)
-        if not table.on_excerpt and _is_worth_providing_for(table, row, target)
+        if _is_worth_providing_for(table, row, target)
         for way in ways_out_for_method(table, row)
         if not any(is_stated_as_unavailable(answer_at(advice, point)) for point, _ in way.changes)
     ]
@@ -164,9 +161,7 @@ def _other_methods_to_try_for_row(
         return
     event = Event.SITE if target.event is Event.SITE else Event.HOST
     for name in dict.fromkeys((target.workload, blamed_workload(target))):
-        table = method_table(advice, name, TRIAL_SITE)
-        if table.on_excerpt and (name != target.workload or is_shortage(target)):
-            continue  # An excerpt has neither the dependants nor the load of the others.
+        table = method_table_on_whole_design(advice, name, TRIAL_SITE)
         for method in OFFERED[event]:
             if method in _STARTED_BY_HAND and _is_too_urgent_for_an_operator(
                 table.workload, target

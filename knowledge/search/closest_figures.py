@@ -18,7 +18,7 @@ from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, Point
 from knowledge.search.fixed_facts import facts_presumed
 from knowledge.search.methods.rows import Method
-from knowledge.search.methods.table import OFFERED, method_table
+from knowledge.search.methods.table import OFFERED, method_table_on_whole_design
 
 _LIMITS = (Measure.RTO, Measure.RPO)
 
@@ -51,7 +51,7 @@ def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
     """Return what each method that presumes no fact would meet, the closest to the target first."""
     if row.measure not in _LIMITS or row.event not in OFFERED:
         return []
-    table = method_table(advice, row.workload, TRIAL_SITE)
+    table = method_table_on_whole_design(advice, row.workload, TRIAL_SITE)
     targets = _rto_and_rpo_rows_of_same_event(advice, row)
     found = []
     for method in (table.row_on_own_merits(row.event, own) for own in OFFERED[row.event]):
@@ -62,7 +62,7 @@ def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
             continue
         missed = [own for own in targets if limits[own.measure] > (own.required or 0)]
         gives_up_more = any(own.status.is_met for own in missed)
-        if missed and not (gives_up_more or facts_presumed(table.trial_base_advice, method.advice)):
+        if missed and not (gives_up_more or facts_presumed(advice, method.advice)):
             relaxed = tuple(change_relaxing_limit(own, limits[own.measure]) for own in missed)
             limit = max(limits[row.measure], row.required or 0)
             found.append(ClosestTargets(method, limit, relaxed))

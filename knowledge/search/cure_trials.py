@@ -18,7 +18,6 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_changes import (
     Changes,
     candidate_changes_for_row,
-    is_shortage,
 )
 from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point, answer_at
@@ -79,26 +78,10 @@ class Cure:
         effort = effort_of_changing(point for point, _ in self.changes)
         return effort + self.method.effort if self.method else effort
 
-    @property
-    def changes_no_workload(self) -> bool:
-        """Whether the cure changes only sites and links, and so is the same for every workload."""
-        return not self.method and all(point.entity != "workload" for point, _ in self.changes)
-
 
 def is_recovery_target(point: Point) -> bool:
     """Tell whether an answer is a time that the customer requires, such as an RTO."""
     return point.question_definition.is_requirement and point.question_definition.kind == "duration"
-
-
-def can_try_on_one_workload(row: Row, changes: Changes) -> bool:
-    """Tell whether it is enough to try the changes on the row's workload and its providers.
-
-    The changes for a shortage or a limit have to be tried on all VMs.
-    """
-    if row.event is Event.CORRUPTION:
-        return False
-    widens_link = any(point.question == "replica_mbps" for point in changes)
-    return bool(row.chain) and not is_shortage(row) and not widens_link
 
 
 def is_directory_rpo(advice: Advice, row: Row) -> bool:

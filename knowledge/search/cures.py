@@ -8,7 +8,6 @@ from functools import partial
 from heapq import heappop, heappush
 from itertools import count, islice
 from math import inf
-from operator import attrgetter
 
 from knowledge.advice import Advice
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
@@ -19,7 +18,6 @@ from knowledge.search.candidate_backups import restore_limit_raised_until_met
 from knowledge.search.candidate_changes import (
     Changes,
     achievable_limit,
-    is_shortage,
 )
 from knowledge.search.candidate_methods import (
     TRIAL_SITE,
@@ -35,34 +33,29 @@ from knowledge.search.closest_figures import (
     closest_targets,
     is_beyond_every_method,
 )
-from knowledge.search.cluster_sample import advice_on_cluster_sample
 from knowledge.search.cure_goal import ROW_KEY, Goal
 from knowledge.search.cure_trials import Cure as Cure
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
-    can_try_on_one_workload,
     is_directory_rpo,
     is_sound_for_directory,
 )
 from knowledge.search.effort import METHOD, effort_of_changing
 from knowledge.search.fixed_facts import contradicts_specified_fact
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.methods.table import method_table
+from knowledge.search.methods.table import method_table_on_whole_design
 from knowledge.search.proposals.variant_search import two_site_clusters_for_workload
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.trials import (
     MISSED,
     advice_after,
-    design_reduced_to_workloads,
-    is_small_design,
-    trial_as_it_stands,
 )
 from knowledge.search.weakening import (
     requirement_key,
 )
 
-MAX_TRIALS, MAX_LARGE_TRIALS = 10, 3
-"""The most trials for one row. The second applies to trials on much of a large design."""
+MAX_TRIALS = 10
+"""The most changes of answers to try for one row."""
 _MAX_RIVALS = 2
 _MAX_METHODS, _MAX_FURTHER_TRIALS = 3, 3
 """The most methods to confirm for one row, and the most further trials after each method."""
@@ -76,7 +69,7 @@ def cure_for_row(advice: Advice, row: Row) -> Cure | None:
 
 def cures_for_row(advice: Advice, row: Row) -> list[Cure]:
     """Return the cures that one search finds for a row, the best first."""
-    if row.status not in MISSED or refusal_postpones_cure_in_large_design(advice, row):
+    if row.status not in MISSED:
         return []
     find = partial(_find_cures, advice, row, partial(is_sound_for_directory, advice, row))
     return cached_across_keeping(advice, f"cures {row.key}", find)
@@ -89,7 +82,7 @@ def cures_copying_controllers(advice: Advice, row: Row) -> list[Cure]:
 
 def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
     """Return the cure that gives the VMs of a single host somewhere to move, without an array."""
-    if row.event is not Event.MAINTENANCE or not is_small_design(advice):
+    if row.event is not Event.MAINTENANCE:
         return None
     cluster = assessment_of(advice).blueprint.clusters[row.cluster]
     if cluster.hosts != 1:
@@ -131,16 +124,6 @@ def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
                 yield cure
 
 
-def refusal_postpones_cure_in_large_design(advice: Advice, row: Row) -> bool:
-    """Tell whether a refusal must be resolved before a cure is searched for the row.
-
-    Resolving the refusal changes the workload's protection. A small design is searched anyway.
-    """
-    if not row.chain or is_shortage(row) or is_small_design(advice):
-        return False
-    return row.workload in map(attrgetter("name"), assessment_of(advice).blueprint.obstacles)
-
-
 def _find_cures(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
     cures = _cures_by_changing_answers(advice, row, is_sound)
     if is_status_set_by_denial(row):
@@ -180,10 +163,9 @@ def _cure_at_closest_targets(
 ) -> Cure | None:
     """Return the relaxed targets with what else it takes to meet them; None if nothing does."""
     method = closest.method
-    table = method_table(advice, row.workload, TRIAL_SITE)
-    start = table.trial_base_advice
-    relaxed = trial_with_proposals(design_with_changes(start.design, closest.relaxed), start)
-    goal = Goal(start, row, ROW_KEY, is_sound, requirements_of=relaxed)
+    table = method_table_on_whole_design(advice, row.workload, TRIAL_SITE)
+    relaxed = trial_with_proposals(design_with_changes(advice.design, closest.relaxed), advice)
+    goal = Goal(advice, row, ROW_KEY, is_sound, requirements_of=relaxed)
     cure = _cure_with_remaining_changes(relaxed, goal, confirm=False)
     if not (cure and cure.ends_search) and not method.chosen:
         use = MethodUse(table, table.row_after_changes(method, closest.relaxed), closest.relaxed)
@@ -206,33 +188,9 @@ def _limit_after(row: Row, cure: Cure) -> int:
 
 
 def _cures_by_changing_answers(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
-    """Return the cures that only change answers.
-
-    To save time, the changes may be tried on only a part of a large design.
-    """
-    changes = next(allowed_candidate_changes(advice, row), None)
-    if changes is None:
-        return []
-    start, trials = advice, MAX_LARGE_TRIALS
-    if is_small_design(advice):
-        trials = MAX_TRIALS
-    elif can_try_on_one_workload(row, changes):
-        start, trials = (
-            trial_as_it_stands(design_reduced_to_workloads(advice, row.workload), advice),
-            MAX_TRIALS,
-        )
-    elif row.workload and row.measure is Measure.SUPPORT:
-        start = advice.once(
-            f"sample of {row.cluster}",
-            partial(
-                advice_on_cluster_sample,
-                advice,
-                row.cluster,
-                lambda missed: any(allowed_candidate_changes(advice, missed)),
-            ),
-        )
-    goal = Goal(start, row, ROW_KEY, is_sound)
-    cure = _search_least_effort_cure(start, goal, row, trials, confirm=is_small_design(advice))
+    """Return the cures that only change answers."""
+    goal = Goal(advice, row, ROW_KEY, is_sound)
+    cure = _search_least_effort_cure(advice, goal, row, MAX_TRIALS, confirm=True)
     nearest = (
         goal.smallest_concession_from_failed_trials()
         if cure is None or not cure.ends_search
@@ -257,13 +215,13 @@ def _cure_using_method(
     use: MethodUse, target: Row, requirements_of: Advice | None = None
 ) -> Cure | None:
     goal = Goal(
-        use.table.trial_base_advice,
+        use.table.advice,
         target,
         key=partial(_row_key_before_workload_split, use),
         is_built=use.is_used_in_advice,
         requirements_of=requirements_of,
     )
-    found = _cure_with_remaining_changes(use.advice, goal, confirm=not use.table.on_excerpt)
+    found = _cure_with_remaining_changes(use.advice, goal, confirm=True)
     if found is None or use.changes_mention_new_site(found.changes):
         return None
     return replace(found, method=use)
@@ -306,8 +264,6 @@ def _cure_by_relaxing_limit(advice: Advice, row: Row, limit: int) -> Cure:
     if (row.event, row.measure) == (Event.CORRUPTION, Measure.RTO):
         limit = restore_limit_raised_until_met(assessment_of(advice).blueprint, row.workload, limit)
     cure = Cure((change_relaxing_limit(row, limit),), relaxes=True)
-    if not is_small_design(advice):
-        return cure
     goal = Goal(advice, row, ROW_KEY)
     return replace(cure, drawbacks=goal.new_warnings(advice_after(advice, cure.changes)))
 

@@ -19,10 +19,10 @@ from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL
 from knowledge.estate.planning.offsite import AGE
 from knowledge.search.changes import Change, Point
 from knowledge.search.cure_trials import (
+    Cure,
     allowed_candidate_changes,
 )
-from knowledge.search.cures import Cure, cure_for_row
-from knowledge.search.trials import MISSED, is_small_design
+from knowledge.search.trials import MISSED, advice_after
 
 _INTERVALS = (COPY_INTERVAL, INTERVAL, LOG_INTERVAL, AGE)
 """The questions for which a smaller figure is better. For all others a larger one is better."""
@@ -41,22 +41,39 @@ def extend_cure_to_same_cause(advice: Advice, rows: Sequence[Row], cure: Cure) -
     Each system gets the figure that it needs. A cure that changes the method, joins sites or is a
     concession is not extended.
     """
-    covered, changes = list(rows), list(_repeat_changes_for_each_workload(rows, cure.changes))
-    if rows[0].workload and cure.is_plain:
-        shape = _changes_without_figures_and_workload_name(rows[0], cure.changes)
-        for group in _other_row_groups_with_same_cause(advice, rows):
-            options = _cure_changes_or_untested_candidates(advice, group[0])
-            if group_changes := next(
-                (
-                    group_changes
-                    for group_changes in options
-                    if _changes_without_figures_and_workload_name(group[0], group_changes) == shape
-                ),
-                None,
-            ):
-                covered += group
-                changes += _repeat_changes_for_each_workload(group, group_changes)
-    return SharedCure(tuple(covered), strictest_change_per_answer(changes))
+    changes = [*_repeat_changes_for_each_workload(rows, cure.changes)]
+    is_shared = rows[0].workload and cure.is_plain
+    others = [*_like_changes_for_other_systems(advice, rows, cure)] if is_shared else []
+    if others:
+        # One trial for all, so that the work does not grow with the number of systems.
+        trial = advice_after(advice, _joined(rows, changes, others).changes)
+        missed = {row.key for row in assessment_of(trial).rows if row.status in MISSED}
+        others = [other for other in others if missed.isdisjoint(row.key for row in other.rows)]
+    return _joined(rows, changes, others)
+
+
+def _joined(
+    rows: Sequence[Row], changes: Sequence[Change], others: Sequence[SharedCure]
+) -> SharedCure:
+    return SharedCure(
+        rows=(*rows, *(row for other in others for row in other.rows)),
+        changes=strictest_change_per_answer(
+            (*changes, *(change for other in others for change in other.changes))
+        ),
+    )
+
+
+def _like_changes_for_other_systems(
+    advice: Advice, rows: Sequence[Row], cure: Cure
+) -> Iterator[SharedCure]:
+    """Yield the untried changes that do for other systems what the cure does for its own."""
+    shape = _changes_without_figures_and_workload_name(rows[0], cure.changes)
+    for group in _other_row_groups_with_same_cause(advice, rows):
+        for candidate in allowed_candidate_changes(advice, group[0]):
+            if _changes_without_figures_and_workload_name(group[0], candidate.items()) == shape:
+                changes = _repeat_changes_for_each_workload(group, candidate.items())
+                yield SharedCure(group, tuple(changes))
+                break
 
 
 def _other_row_groups_with_same_cause(
@@ -72,17 +89,6 @@ def _other_row_groups_with_same_cause(
     )
     for group in group_rows_differing_only_in_workload(others):
         yield from split_by_similar_workloads(group, assessment.blueprint)
-
-
-def _cure_changes_or_untested_candidates(advice: Advice, row: Row) -> Iterator[tuple[Change, ...]]:
-    """Yield the changes of a row's cure, if it only changes answers and is no concession.
-
-    For a large design, yield the untested candidates, because there is no time to try them.
-    """
-    if not is_small_design(advice):
-        yield from (tuple(changes.items()) for changes in allowed_candidate_changes(advice, row))
-    elif (cure := cure_for_row(advice, row)) and cure.is_plain:
-        yield cure.changes
 
 
 def _is_about_own_workload(point: Point, row: Row) -> bool:

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 
-from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
@@ -15,12 +13,15 @@ from knowledge.search.changes import Change, design_with_changes
 from knowledge.search.comparison.protection import Loss, lost_protection, sites_giving_up_cluster
 from knowledge.search.cures import Cure
 from knowledge.search.fix_ranking import flaws_of, orders_less
-from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
-from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
+from knowledge.search.kept_facts import (
+    advice_with_owned_changes_as_plans,
+    design_with_owned_changes_as_plans,
+)
+from knowledge.search.lasting_results import has_inherited_results
 from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.shared_causes import extend_cure_to_same_cause
-from knowledge.search.trials import MISSED, advice_after, is_small_design
+from knowledge.search.trials import MISSED, advice_after
 
 
 def advice_after_cure(advice: Advice, rows: Sequence[Row], cure: Cure, new_site: str) -> Advice:
@@ -48,15 +49,7 @@ def rows_still_missed(advice: Advice, rows: Sequence[Row]) -> tuple[Row, ...]:
 
 
 def protection_lost_by_cure(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
-    """Return the protection that systems lose by a cure.
-
-    For a large design, a cure that changes a workload is not tried, and the result is empty.
-    """
-    if not (is_small_design(advice) or cure.changes_no_workload):
-        return ()
-    if not (is_small_design(advice) or cure.one_cluster):
-        find = partial(_protection_lost_in_large_design, advice, cure.changes)
-        return cached_across_keeping(advice, f"lost by {cure.changes}", find)
+    """Return the protection that systems lose by a cure."""
     if cure.method and not cure.changes:
         return lost_protection(advice, cure.method.advice)
     return lost_protection(advice, _apply_cure(advice, [row], cure, cure.changes, TRIAL_SITE))
@@ -82,38 +75,23 @@ def _apply_cure(
         if has_inherited_results(advice)
         else design
     )
-    return _recommend_after_changes(design, changes, advice)
-
-
-def _protection_lost_in_large_design(advice: Advice, changes: Sequence[Change]) -> tuple[Loss, ...]:
-    """Return the protection that the changes take from the systems of a large design.
-
-    While other misses remain, the proposals stay fixed, so the trial of the cure can be reused.
-    """
-    trial = advice_after(advice, changes)
-    after = (
-        _advice_after_changes_adopting_if_better(advice, changes)
-        if assessment_of(trial).status.is_met
-        else trial
-    )
-    return lost_protection(advice, after)
+    return trial_with_proposals(design_with_changes(design, changes), advice)
 
 
 def _advice_after_changes_adopting_if_better(advice: Advice, changes: Sequence[Change]) -> Advice:
     """Return the advice after a cure that only changes answers.
 
     The cure was tried with the proposals fixed. They stay open unless that misses more, gives up a
-    cluster, or buys a cluster where standalone hosts suffice. Those of a large design stay fixed
-    while other misses remain.
+    cluster, or buys a cluster where standalone hosts suffice.
     """
 
     def faults(trial: Advice) -> tuple[int, int, bool]:
         flaws = flaws_of(trial)
         return flaws.missed, flaws.unproven, bool(sites_giving_up_cluster(advice, trial))
 
-    if not is_small_design(advice) and flaws_of(advice_after(advice, changes)).missed:
-        return _recommend_after_changes(adopted(advice.design), changes, advice)
-    after = _recommend_after_changes(advice.design, changes, advice)
+    # Plans are marked before proposing, or the same design would be proposed twice.
+    changed = design_with_owned_changes_as_plans(advice, advice_after(advice, changes))
+    after = trial_with_proposals(changed, advice)
     if not proposed_architecture(advice.design):
         return after
     is_needless = _buys_needless_cluster(advice, changes, after)
@@ -123,7 +101,7 @@ def _advice_after_changes_adopting_if_better(advice: Advice, changes: Sequence[C
     )
     if is_as_good and not is_needless:
         return after
-    fixed = _recommend_after_changes(adopted(advice.design), changes, advice)
+    fixed = trial_with_proposals(adopted(changed), advice)
     return fixed if is_needless or faults(fixed) < faults(after) else after
 
 
@@ -136,7 +114,3 @@ def _buys_needless_cluster(advice: Advice, changes: Sequence[Change], after: Adv
     tried = advice_after(advice, changes)
     is_met = assessment_of(tried).status.is_met
     return is_met and count_clusters(tried) < count_clusters(after) and orders_less(tried, after)
-
-
-def _recommend_after_changes(design: Design, changes: Sequence[Change], before: Advice) -> Advice:
-    return trial_with_proposals(design_with_changes(design, changes), before)

@@ -31,7 +31,8 @@ from knowledge.search.trial_judge import judge_of
 from knowledge.verdicts import Judgement
 
 MAX_WHOLE_WORKLOADS, MAX_WHOLE_MACHINES = 20, 300
-"""Above either limit, a change is tried only on the workload and its providers."""
+"""Above either limit, methods are compared on an excerpt, and the options of a trade are not tried
+unasked. The search for fixes knows no such limit."""
 MISSED = (Status.NOT_MET, Status.AT_RISK)
 Judgements = Mapping[tuple[str, str], Mapping[str, Judgement]]
 """For each site and workload, by kind and name, the judgement on each topic."""

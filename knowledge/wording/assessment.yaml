@@ -389,7 +389,6 @@ cure.limit.disaster.loss: {en: "the RPO for a disaster to {time}", ja: "災害�
 cure.item: {en: "“{what}”", ja: "「{what}」"}
 cure.clustered-role: {en: "Make it a clustered role, with its disks on the cluster's storage. Then {actions}.", ja: "ディスクをクラスターのストレージに置き、クラスターの役割として登録する。そのうえで、{actions}。"}
 cure.change: {en: "{what} to {value}", ja: "{what}を「{value}」に"}
-hint.refused: {en: "First correct the configuration that cannot be built.", ja: "まず、構成できない項目を修正する。"}
 hint.guest-too-old: {en: "Upgrade or retire these VMs, or keep them on another platform.", ja: 該当する仮想マシンを更改または廃止するか、別の基盤に残す。}
 hint.guest-not-listed: {en: "Upgrade, retire or leave out these VMs, unless their vendor supports Hyper-V.", ja: 製造元が Hyper-V をサポートしていなければ、更改、廃止、対象外のいずれかとする。}
 hint.too-many-machines: {en: Divide the VMs among more hosts or clusters., ja: ホストやクラスターを増やして、仮想マシンを分ける。}

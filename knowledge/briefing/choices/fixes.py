@@ -15,7 +15,6 @@ from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.choices.ways_out import (
     completed_way,
-    is_tried_in_full,
     untried_ways_out,
     works_as_it_is,
 )
@@ -32,15 +31,15 @@ from knowledge.search.fixed_facts import contradicts_specified_fact, facts_presu
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variants import stated_design
 
-_MAX_CURES, _MAX_WAYS, _MAX_STARTS, _MAX_LARGE_STARTS = 2, 3, 5, 2
+_MAX_CURES, _MAX_WAYS, _MAX_STARTS = 2, 3, 5
 
 
 def offered_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
     """Return up to two fixes, the best first. Unless the plan has found them, this takes trials."""
     if decision.fixes is not None:
         return decision.fixes
-    find = _best_two_fixes if is_tried_in_full(advice, decision) else _fixes_in_large_design
-    return cached_across_keeping(advice, f"fixes of {decision.id}", partial(find, advice, decision))
+    find = partial(_best_two_fixes, advice, decision)
+    return cached_across_keeping(advice, f"fixes of {decision.id}", find)
 
 
 def further_fixes(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
@@ -123,22 +122,6 @@ def _second_options(
     elif isinstance(decision, Missed):
         yield from (own for own in others if own.is_concession and not own.presumes)
     yield from others
-
-
-def _fixes_in_large_design(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
-    """Return the first fix that works, and a looser limit, which takes no trial."""
-
-    def candidates() -> Iterator[Choice]:
-        yield from islice(_fixes_from_cures(advice, decision), 1)
-        starts = sorted(untried_ways_out(advice, decision), key=lambda own: own.is_concession)
-        yield from _ways_out(advice, decision, starts[:_MAX_LARGE_STARTS])
-        yield from looser_limits(decision)
-
-    best = next((own for own in _working(advice, decision, candidates()) if not own.presumes), None)
-    if best is None:
-        return ()
-    others = looser_limits(decision) if isinstance(decision, Missed) else ()
-    return best, *(own for own in others if own.changed_answers != best.changed_answers)
 
 
 def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:

@@ -17,7 +17,6 @@ from knowledge.search.cures import (
 )
 from knowledge.search.shared_causes import extend_cure_to_same_cause, strictest_change_per_answer
 from knowledge.search.taking_cures import rows_still_missed
-from knowledge.search.trials import is_small_design
 
 
 def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple[Row, ...]]:
@@ -40,22 +39,12 @@ def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple
 def joined_cures(advice: Advice, first: Remedy, others: Iterable[tuple[Row, ...]]) -> Choice:
     """Return the fix that begins with one cure, and adds one for all rows that it leaves missed."""
     steps: tuple[Remedy, ...] = (_spelled_out(advice, first),)
+    so_far: Advice | None = None
     for group in others:
-        # In a large design, changes of answers are joined as they were found.
-        so_far = advice
-        if not is_small_design(advice) and any(group[0] in step.rows for step in steps):
-            continue
-        if is_small_design(advice) or not _only_change_answers(
-            [*(own.cure for own in steps), cure_for_row(advice, group[0])]
-        ):
-            so_far = advice_after_remedies(advice, steps)
+        so_far = so_far or advice_after_remedies(advice, steps)
         if (rows := rows_still_missed(so_far, group)) and (cure := cure_for_row(so_far, rows[0])):
-            steps = _with_step(steps, _spelled_out(so_far, Remedy(rows, cure)))
+            steps, so_far = _with_step(steps, _spelled_out(so_far, Remedy(rows, cure))), None
     return Choice("", remedies=steps)
-
-
-def _only_change_answers(cures: Iterable[Cure | None]) -> bool:
-    return not any(cure and (cure.method or cure.one_cluster) for cure in cures)
 
 
 def _spelled_out(advice: Advice, remedy: Remedy) -> Remedy:

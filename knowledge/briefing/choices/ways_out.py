@@ -29,10 +29,8 @@ from knowledge.search.cure_trials import (
 )
 from knowledge.search.cures import cure_for_row
 from knowledge.search.trials import (
-    MAX_WHOLE_MACHINES,
     MISSED,
     advice_after,
-    is_small_design,
     worse_than,
 )
 from knowledge.search.weakening import requirement_key, sites_narrowed_to_building_loss
@@ -73,14 +71,6 @@ def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]
         _asynchronous_mirrors(advice, decision),
     )
     return [Choice("", changes=edits) for edits in dict.fromkeys(first_changes) if edits]
-
-
-def is_tried_in_full(advice: Advice, decision: Refused | Missed) -> bool:
-    """Tell whether each trial gets a proposal of its own. A second host changes that proposal."""
-    machines = sum(len(own.machines) for own in blueprint_of(advice).workloads.values())
-    return is_small_design(advice) or (
-        machines <= MAX_WHOLE_MACHINES and bool(_single_hosts_to_leave(advice, decision))
-    )
 
 
 def _single_hosts_to_leave(advice: Advice, decision: Refused | Missed) -> list[str]:
@@ -187,11 +177,14 @@ def _obstacles_of(
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
     """Return a way with the further changes that it needs; None if it does not work."""
-    in_full = is_tried_in_full(advice, decision)
+    # A way that works gets its proposal afterwards. Only a change of platform needs one here.
+    changes_platform = decision.sites or _single_hosts_to_leave(advice, decision)
     for _ in range(_MAX_STEPS):
         way = replace(way, changes=_on_supported_releases(advice, decision, way.changes))
         trial = (
-            advice_after_untried_fix(advice, way) if in_full else advice_after(advice, way.changes)
+            advice_after_untried_fix(advice, way)
+            if changes_platform
+            else advice_after(advice, way.changes)
         )
         further: Iterable[_Edits]
         if left := _obstacles_of(advice, decision, root_cause_obstacles(trial)):

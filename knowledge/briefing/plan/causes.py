@@ -34,7 +34,6 @@ from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.candidate_changes import blamed_workload, is_shortage
 from knowledge.search.changes import places_in_design
 from knowledge.search.comparison.names import Who
-from knowledge.search.cures import refusal_postpones_cure_in_large_design
 
 _CLOSEST = "best-reachable"
 """The finding that says what is built in place of something refused."""
@@ -211,12 +210,7 @@ def _missed_row_groups(advice: Advice) -> Iterator[tuple[Row, ...]]:
     # A refusal and a denied condition have decisions of their own.
     curable = {row for row in misses if not row.is_refusal and row.reason != Cause.CONDITION_DENIED}
     for group in missed_rows_grouped_by_cure(assessment_of(advice)):
-        rows = tuple(
-            row
-            for row in group
-            if row in curable and not refusal_postpones_cure_in_large_design(advice, row)
-        )
-        if rows:
+        if rows := tuple(row for row in group if row in curable):
             yield rows
     for row in misses:
         if row.status is Status.UNKNOWN and (

@@ -6,7 +6,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from facts.cluster_plan import QUESTION as CLUSTER_PLAN
+from facts.design import Design
 from facts.question_bank import Value
+from facts.versions.recorded_choices import owners_by_address
 from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import advice_after_fixes, problems_of
 from knowledge.briefing.decision_kinds import Choice
@@ -17,6 +19,8 @@ from knowledge.search.comparison.protection import sites_giving_up_cluster
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.fixed_facts import facts_presumed
+from knowledge.search.proposals.variants import stated_design
+from knowledge.search.trials import trial_as_it_stands
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
 from knowledge.search.what_if.cluster_blockers import loses_only_controller
 
@@ -57,7 +61,22 @@ def _separate_changes(fix: Choice) -> Iterator[list[Point]]:
     ).values()
 
 
+def _fails_on_same_proposals(advice: Advice, fixes: Fixes, whole: Advice) -> bool:
+    """Tell by one advice, instead of a proposal, that a shorter plan brings a problem back."""
+    design: Design | None = stated_design(advice)
+    for fix in fixes.values():
+        design = design and fix.trial.difference.applied_to(design)
+    if design is None:
+        return True
+    if owners_by_address(design).keys() != owners_by_address(whole.design).keys():
+        return False  # the proposals are for other sites or systems
+    trial = trial_as_it_stands(replace(design, proposed=whole.design.proposed), whole)
+    return not problems_of(trial) <= problems_of(whole)
+
+
 def _trial_if_as_good(advice: Advice, fixes: Fixes, whole: Advice) -> Advice | None:
+    if _fails_on_same_proposals(advice, fixes, whole):
+        return None
     trial = advice_after_fixes(advice, fixes.values())
     if trial is None or not problems_of(trial) <= problems_of(whole):
         return None

@@ -25,7 +25,6 @@ from knowledge.briefing.plan.open_faults import OpenFaults
 from knowledge.briefing.plan.steps import StepSearch
 from knowledge.search.lasting_results import cached_across_keeping
 from knowledge.search.proposals.variants import stated_design
-from knowledge.search.trials import is_small_design
 
 
 def plan_of(advice: Advice) -> Plan | None:
@@ -106,8 +105,7 @@ def _plan_beside(
         place: own.best_fix for place, own in enumerate(search.found) if own.has_recommended_fix
     }
     fixes = with_one_figure_for_each_part(fixes)
-    if is_small_design(advice):
-        fixes = without_needless_changes(advice, fixes, search.state)
+    fixes = without_needless_changes(advice, fixes, search.state)
     faults, state, decisions = OpenFaults(advice), advice, list[Refused | Missed]()
     for decision in search.accepted:
         faults.withhold(decision)
@@ -131,7 +129,5 @@ def _following(
         return decision
     steps = tuple(own for own in earlier if own.has_recommended_fix)
     design = stated_design(steps[-1].best_fix.trial.after if steps else advice)
-    fixes = (
-        own for own in decision.fixes if not own.tried or own.tried.difference.applied_to(design)
-    )
+    fixes = (fix for fix in decision.fixes if fix.trial.difference.applied_to(design))
     return replace(decision, fixes=tuple(replace(own, earlier_steps=steps) for own in fixes))

@@ -92,16 +92,28 @@ def method_table(advice: Advice, name: str, new_site: str) -> MethodTable:
     return advice.once(f"methods {new_site} {name}", lambda: MethodTable(advice, name, new_site))
 
 
+def method_table_on_whole_design(advice: Advice, name: str, new_site: str) -> MethodTable:
+    """Return the table for the search for fixes, which has to see dependants and the whole load."""
+    if is_small_design(advice):
+        return method_table(advice, name, new_site)
+    return advice.once(
+        f"methods on the whole design {new_site} {name}",
+        lambda: MethodTable(advice, name, new_site, allows_excerpt=False),
+    )
+
+
 class MethodTable:
     """The methods for one workload of an advice; each is tried when it is first asked for.
 
     ``new_site`` names the recovery site that a copy gets if the design has no second site.
     """
 
-    def __init__(self, advice: Advice, name: str, new_site: str) -> None:
+    def __init__(
+        self, advice: Advice, name: str, new_site: str, *, allows_excerpt: bool = True
+    ) -> None:
         self.advice, self.name, self.new_site = advice, name, new_site
         self.workload = blueprint_of(advice).workloads[name]
-        self.on_excerpt = not is_small_design(advice)
+        self.on_excerpt = allows_excerpt and not is_small_design(advice)
         """Whether methods are tried without the load of unrelated workloads."""
         self._methods: dict[tuple[Event, str], Method] = {}
         self._plain_rows: dict[tuple[Event, str], Method] = {}

@@ -134,7 +134,7 @@ def ways_out_for_method(table: MethodTable, row: Method) -> tuple[WayOut, ...]:
     """Return the changes that make a refused method possible."""
     if row.verdict not in BARRING or row.is_unfit_for_workload:
         return ()
-    key = f"ways {table.new_site} {table.name} {row.event} {row.id}"
+    key = f"ways {table.on_excerpt} {table.new_site} {table.name} {row.event} {row.id}"
     return table.advice.once(key, lambda: tuple(islice(_find_ways_out(table, row), MAX_WAYS)))
 
 

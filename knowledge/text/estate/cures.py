@@ -14,7 +14,7 @@ from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.candidate_methods import MethodUse
 from knowledge.search.changes import Change, Point
 from knowledge.search.cure_trials import is_recovery_target
-from knowledge.search.cures import Cure, cure_for_row, refusal_postpones_cure_in_large_design
+from knowledge.search.cures import Cure, cure_for_row
 from knowledge.search.methods.rows import Method
 from knowledge.search.taking_cures import protection_lost_by_cure
 from knowledge.text.answer_changes import (
@@ -95,8 +95,6 @@ def _hint_text(advice: Advice, row: Row, language: str) -> str:
         return (
             phrase("assessment.hint.figure-in-doubt", language) if row.doubted_import_field else ""
         )
-    if refusal_postpones_cure_in_large_design(advice, row):
-        return phrase("assessment.hint.refused", language)
     keys = (f"assessment.hint.{key}" for key in (row.reason, row.measure, row.event, "other"))
     return first_existing_phrase(keys, language)
 
