@@ -7,11 +7,11 @@ from dataclasses import asdict
 from math import ceil, inf
 from typing import Any
 
+from documents.schemas.cure_json import cure_data_by_row_key
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import unmatched_replies
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.named_choices import choices_of
-from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.conditions import Condition
@@ -22,11 +22,9 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster, Machine, Site, 
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.product_ratios import strictest_vcpu_ratio_on_cluster
 from knowledge.estate.capacity.site_capacity import max_vcpus_per_core, planned_vcpus_per_core
-from knowledge.search.cures import cure_for_row
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.assessment import status_reason_with_remarks
 from knowledge.text.estate.conditions import condition_text
-from knowledge.text.estate.cures import cure_or_hint_text
 from knowledge.text.estate.order import item_description, item_unit_label
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.search.customer_decisions import customer_decision_texts
@@ -47,11 +45,7 @@ def assessment_json(advice: Advice, language: str) -> str:
     assessment = assessment_of(advice)
     blueprint = assessment.blueprint
     workloads = [blueprint.workloads[name] for name in sorted(blueprint.workloads)]
-    cures = {
-        row.key: _cure_data(advice, group[0], row, language)
-        for group in missed_rows_grouped_by_cure(assessment)
-        for row in group
-    }
+    cures = dict(cure_data_by_row_key(advice, language))
     data = {
         "schema": SCHEMA,
         "as_of": advice.as_of,
@@ -210,37 +204,6 @@ def _customer_decisions_data(advice: Advice, language: str) -> list[Data]:
         }
         for text in customer_decision_texts(advice, language)
     ]
-
-
-def _cure_data(advice: Advice, tried: Row, row: Row, language: str) -> Data:
-    """Return the cure of ``row`` as JSON data.
-
-    Similar rows share a cure, which was searched for the row ``tried`` only. Changes to the
-    workload of ``tried`` are reported for the workload of ``row``.
-    """
-    cure, changes = cure_for_row(advice, tried), []
-    answers = (
-        list(cure.method.changed_answers_unless_restructuring()) if cure and cure.method else []
-    )
-    answers += cure.changes if cure else ()
-    for point, value in answers:
-        is_tried_workload = (point.entity, point.label) == ("workload", tried.workload)
-        name = row.workload if is_tried_workload else point.label
-        changes.append(
-            {"entity": point.entity, "name": name, "question": point.question, "value": value}
-        )
-    text = cure_or_hint_text(advice, tried, language)
-    joins = {"joins": cure.one_cluster.sites} if cure and cure.one_cluster else {}
-    data: Data = {
-        "text": text,
-        "changes": changes,
-        "concedes": bool(cure and cure.is_concession),
-        **joins,
-    }
-    if cure and (use := cure.method):
-        name = row.workload if use.table.name == tried.workload else use.table.name
-        data["method"] = {"workload": name, "event": use.row.event, "method": use.row.id}
-    return data
 
 
 def _refusal_reason_and_way_out(advice: Advice, row: Row, language: str) -> Data:

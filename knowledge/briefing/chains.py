@@ -21,7 +21,13 @@ from knowledge.reasoning.explain.fact_origins import FactOrigins
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.rules import LEVELS, Stage
 from knowledge.search.methods.designs import HOST_CLUSTER
-from knowledge.search.methods.table import METHODS, Method, MethodTable, chosen_method, method_table
+from knowledge.search.methods.table import (
+    METHODS,
+    Method,
+    MethodTable,
+    chosen_method,
+    method_table_to_read,
+)
 
 MAX_DECIDING = 3
 """The largest number of reasons that a chain starts from; the full text has the others."""
@@ -56,7 +62,7 @@ def method_row_for_option(
     """Return the row of the methods table that judges an option; None if it is not a method."""
     if decision.subject != "workload":
         return None
-    table, topic = method_table(advice, decision.name, new_site), decision.topic
+    table, topic = method_table_to_read(advice, decision.name, new_site), decision.topic
     local, remote = (chosen_method(table.workload, event) for event in (Event.HOST, Event.SITE))
     if topic == "second_copy" and option in METHODS[Event.SITE]:
         stays_here = option == local and option in MACHINE_COPIES and option != remote

@@ -33,9 +33,9 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.search.proposals.variants import trial_with_proposals
-from knowledge.search.trials import MAX_WHOLE_WORKLOADS, is_small_design
+from knowledge.search.trials import is_small_design
 
 _DECISIONS = "decisions to take"
 _MAX_QUICK_CURES = 2
@@ -43,7 +43,7 @@ _MAX_QUICK_CURES = 2
 
 def customer_decisions_for(advice: Advice) -> tuple[Decision, ...]:
     """Return the decisions that the design raises, one for each cause, whatever was answered."""
-    return cached_across_keeping(
+    return cached_until_accepting(
         advice, _DECISIONS, lambda: tuple(_collect_customer_decisions(advice))
     )
 
@@ -74,7 +74,7 @@ def decisions_on_refused(
 
 def other_ways_out(advice: Advice, kind: str, names: Sequence[str]) -> Iterator[kinds.Choice]:
     """Yield the ways out of a refusal that the plan settles in passing, without that step."""
-    for step in decisions_on_refused(advice, kind, names) if is_small_design(advice) else ():
+    for step in decisions_on_refused(advice, kind, names):
         if isinstance(step, kinds.Refused) and "platform" in dict(step.obstacles):
             continue  # nothing runs at the site without this step
         for own in step.settles:
@@ -88,9 +88,7 @@ def other_ways_out(advice: Advice, kind: str, names: Sequence[str]) -> Iterator[
 
 
 def is_refusal_postponed(advice: Advice, kind: str, name: str) -> bool:
-    """Tell whether a design is too large to search the ways out for a site or workload unasked."""
-    if len(advice.design.workloads) <= MAX_WHOLE_WORKLOADS:
-        return False
+    """Tell whether the ways out for a site or workload are beyond the budget of the plan."""
     return any(own.is_postponed for own in decisions_on_refused(advice, kind, [name]))
 
 

@@ -18,6 +18,7 @@ from knowledge.search.candidate_backups import restore_limit_raised_until_met
 from knowledge.search.candidate_changes import (
     Changes,
     achievable_limit,
+    is_shortage,
 )
 from knowledge.search.candidate_methods import (
     TRIAL_SITE,
@@ -130,7 +131,9 @@ def _find_cures(advice: Advice, row: Row, is_sound: _Soundness) -> list[Cure]:
         return [cure for cure in cures if not cure.is_concession]
     cures += filter(None, [_cure_by_second_host(advice, row)])
     smallest = min((cure.effort for cure in cures if cure.ends_search), default=inf)
-    if smallest > METHOD and not is_beyond_every_method(advice, row):
+    # Every method needs room and bandwidth, so a shortage that can be mended gets no other.
+    is_mended_shortage = is_shortage(row) and smallest < inf
+    if smallest > METHOD and not (is_mended_shortage or is_beyond_every_method(advice, row)):
         uses = methods_meeting_requirement(advice, row)
         cures += _cures_by_changing_method(uses, row, smallest, is_sound)
         # Rebuilding sites, or providing for a refused method, comes last.

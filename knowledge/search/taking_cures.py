@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -17,7 +16,7 @@ from knowledge.search.kept_facts import (
     advice_with_owned_changes_as_plans,
     design_with_owned_changes_as_plans,
 )
-from knowledge.search.lasting_results import has_inherited_results
+from knowledge.search.lasting_results import has_inherited_results, with_words_of
 from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.shared_causes import extend_cure_to_same_cause
@@ -69,12 +68,8 @@ def _apply_cure(
             design = adopted(design)
     else:
         return _advice_after_changes_adopting_if_better(advice, changes)
-    # The cure may have been found before the latest remarks and kept choices.
-    design = (
-        replace(design, own_words=advice.design.own_words)
-        if has_inherited_results(advice)
-        else design
-    )
+    if has_inherited_results(advice):  # the cure may have been found under earlier words
+        design = with_words_of(design, advice.design)
     return trial_with_proposals(design_with_changes(design, changes), advice)
 
 

@@ -19,8 +19,9 @@ remains: {en: "This remains after the changes above.", ja: "上記の対策後�
 takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を追加する。"}
 not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
-needs.one: {en: "With change {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
-needs.many: {en: "With changes {numbers}, which it needs:", ja: "前提となる対策 No. {numbers}を含めた影響:"}
+in-order: {en: "Each consequence and each change to the order is that after the earlier changes.", ja: "影響と調達品の増減は、それより前の対策を実施した後の構成との差である。"}
+postponed.title: {en: Problems whose fixes are still to be worked out, ja: 対策を今後検討する問題点}
+postponed.folded: {en: "{count} further problems; section {number} lists them.", ja: "ほかに{count}件の問題点がある ({number}節を参照)。"}
 
 # The result, by the number of changes and of concessions among them.
 with.one.0: {en: "With the change below", ja: "次の対策"}
@@ -35,7 +36,7 @@ then.at-risk: {en: "{changes}, some requirements would still be at risk.", ja: "
 then.unknown: {en: "{changes}, no known fault would remain, but some requirements cannot be judged yet.", ja: "{changes}により判明している問題は解消するが、判定できない要件が残る。"}
 to-enter: {en: "That takes further answers: {what}.", ja: "判定には、{what}の回答が必要になる。"}
 provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前提とする。"}
-partial: {en: "This plan is partial: in a design of this size, the other fixes are worked out once these points are decided.", ja: "設計の規模が大きいため、ここに示す対策は一部である。残りは、これらの決定後に検討する。"}
+partial: {en: "This plan is partial: the other fixes are worked out once these points are decided.", ja: "ここに示す対策は一部であり、残りは、これらの決定後に検討する。"}
 no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
 
 # Problems.

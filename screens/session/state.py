@@ -12,6 +12,7 @@ from facts import tiers
 from facts.design import Design
 from facts.versions.withdrawal import without_overtyped_choices
 from knowledge.advice import Advice
+from knowledge.briefing.answers.keeping import advice_with_title_block
 from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.resolved_answers import Answers, resolve_all_answers, resolved_answers_of
 from knowledge.search.comparison.names import Names
@@ -239,7 +240,8 @@ def current_advice() -> Advice:
     if kept is not None and kept is not advised:
         origin = stated_design(kept)
     if kept is None or (origin, kept.as_of) != (complete, as_of):
-        kept = recommended(complete, as_of, kept)
+        retitled = kept and kept.as_of == as_of and advice_with_title_block(kept, complete)
+        kept = retitled or recommended(complete, as_of, kept)
         st.session_state[_ADVICE] = kept
         st.session_state[_ORIGIN] = (kept, complete)
     st.session_state[_JUDGED] = (design(), kept)

@@ -14,7 +14,7 @@ from knowledge.briefing.protection import Safeguard, protections_by_workload
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Requirement, Workload
 from knowledge.search.methods.designs import chosen_method
 from knowledge.search.methods.rows import vendor_support_for_method
-from knowledge.search.methods.table import METHODS, Method, MethodTable, method_table
+from knowledge.search.methods.table import METHODS, Method, MethodTable, method_table_to_read
 
 
 class Case(NamedTuple):
@@ -84,7 +84,7 @@ def group_strictest_workloads_into_cases(
         slowest = max(
             group, key=lambda own: (protections[own.name].restart[1], _memory_of_largest_vm(own))
         )
-        table = method_table(context.advice, slowest.name, context.text("methods.new-site"))
+        table = method_table_to_read(context.advice, slowest.name, context.text("methods.new-site"))
         cases.append(Case([workload.name for workload in group], table))
     return cases
 

@@ -138,7 +138,11 @@ def options_of_plan_table(context: Context) -> Iterator[str]:
     ids = _ids_told_by_plan(context)
     texts = customer_decision_texts(context.advice, context.language)
     shown = [own for own in texts if own.numbered.id in ids and _adds_to_plan(own)]
-    return _options_table(context, _OF_PLAN, shown)
+    yield from _options_table(context, _OF_PLAN, shown)
+    if any(
+        option.choice.earlier_steps and option.order for text in shown for option in text.choices
+    ):
+        yield context.text("plan.in-order")
 
 
 def _adds_to_plan(text: DecisionText) -> bool:

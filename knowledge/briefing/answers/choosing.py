@@ -30,20 +30,21 @@ from knowledge.briefing.choices.locality import (
     with_proposals_held,
 )
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
-from knowledge.briefing.choices.needed_steps import steps_needed_by
+from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_by
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.capacity.offsite_restores import sold_mbps_to_confirm
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Point
 from knowledge.search.differences import PENDING
-from knowledge.search.lasting_results import cached_across_keeping, has_inherited_results
+from knowledge.search.lasting_results import cached_until_accepting, has_inherited_results
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import (
     DOING_WITHOUT,
@@ -93,7 +94,8 @@ def _unlisted_option(
 
 def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
     """Return a decision that is listed in parts, or within the decision on a miss."""
-    regrouped = decision_behind_id(advice, decision_id)
+    plan = plan_of(advice)
+    regrouped = decision_behind_id(advice, decision_id, plan.decisions if plan else ())
     for part in [regrouped] if regrouped else decisions_besides_misses(advice):
         whole = next((own for own in part.wholes if own.id == decision_id), part)
         if decision_id in (part.id, whole.id):
@@ -281,21 +283,37 @@ def choices_as_proposed(advice: Advice) -> list[tuple[NumberedDecision, Choice]]
 def effect_of_choice(
     advice: Advice, numbered: NumberedDecision, choice: Choice
 ) -> ChoiceEffect | None:
-    """Return what a choice would change; None if nothing, or if only its dialog works that out."""
+    """Return what a choice would change; None if nothing, or if only its dialog works that out.
+
+    The effect of a fix is its difference after the earlier steps of the plan.
+    """
+    is_fix = bool(choice.tried) and not choice.withdraws
     first_ids = [own.id for own in open_decisions(advice)[:_MAX_WITH_EFFECTS]]
     if (
         choice.is_current
         or choice.asks
         or numbered.decision.is_postponed
         or numbered.id not in first_ids
-        or not is_small_design(advice)
+        or not (is_fix or is_small_design(advice))
     ):
         return None
 
     def work_out() -> ChoiceEffect:
+        if is_fix:
+            return _effect_within_plan(advice, choice)
         after = advice_after_choice(advice, choice)
         if choice.states_facts:  # the record on a condition is judged too
             after = trial_with_proposals(design_with_choice(advice, numbered, choice), after)
         return effect_between(advice, after)
 
-    return cached_across_keeping(advice, f"effect of {numbered.id} {choice.id}", work_out)
+    return cached_until_accepting(advice, f"effect of {numbered.id} {choice.id}", work_out)
+
+
+def _effect_within_plan(advice: Advice, fix: Choice) -> ChoiceEffect:
+    before, after = place_in_plan(advice, fix)
+    effect, plan = effect_between(before, after), plan_of(advice)
+    was, now, last = (
+        assessment_of(state).status.rank for state in (before, after, plan.after if plan else after)
+    )
+    # "Then at risk" would read as a drawback of a step that is only halfway.
+    return replace(effect, standing=None) if was < now < last else effect

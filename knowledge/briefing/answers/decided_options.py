@@ -7,16 +7,18 @@ from dataclasses import replace
 
 from facts.versions.recorded_choices import values_still_set
 from knowledge.advice import Advice
-from knowledge.briefing.answers.replies import NumberedDecision
+from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.trade_options import build_trade
 from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Choice, Decision, Trade
-from knowledge.briefing.decisions import customer_decisions_for, decisions_besides_misses
+from knowledge.briefing.decisions import decisions_besides_misses
+from knowledge.briefing.plan import budget
+from knowledge.briefing.plan.planning import causes_raised_by_withdrawal, plan_with_accepted_misses
 from knowledge.estate.assessment.answered_conditions import ASSUME
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point
-from knowledge.search.trials import is_small_design
+from knowledge.search.lasting_results import cached_until_deciding
 from knowledge.tables.choices import trades_by_topic
 
 
@@ -27,8 +29,9 @@ def options_of(advice: Advice, numbered: NumberedDecision) -> tuple[Choice, ...]
     if not (numbered.is_made and (reply.has_changed_design or is_only_recorded)):
         return choices_of(advice, decision)
     options = _with_choice_withdrawn(advice, numbered)
-    return advice.once(
-        f"options of {numbered.id}",
+    return cached_until_deciding(
+        advice,
+        f"options of {numbered.id} {numbered.is_asked_for}",
         lambda: tuple(sorted(options, key=lambda own: not own.is_recommended)),
     )
 
@@ -39,8 +42,7 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
     taken = next(choice for choice in own if choice.is_current)
     is_fix = decision.topic in CURED_TOPICS
     lost = _targets_of_unknown_earlier_value(advice, numbered)
-    # The fixes of a large design are searched only once the user has withdrawn this one.
-    is_searched = not is_fix or is_small_design(advice)
+    is_searched = not is_fix or numbered.is_asked_for or _is_within_budget(advice, numbered)
     raised = _decision_before_choice(advice, numbered) if is_searched else None
     options = choices_of(advice_before_choice(advice, numbered.id), raised) if raised else ()
     twin = _twin_of(taken, options, is_fix=is_fix)
@@ -66,6 +68,21 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
                 raised=raised,
                 asks=lost,
             )
+
+
+def _is_within_budget(advice: Advice, numbered: NumberedDecision) -> bool:
+    """Tell whether the open plan leaves enough work to search a fix that was taken.
+
+    Otherwise each fix that the user takes would make the next click slower.
+    """
+    plan = plan_with_accepted_misses(advice)
+    searches = (plan.budget_left if plan else budget.BUDGET) // budget.cost_of_one_search(advice)
+    taken = [
+        other.id
+        for other in numbered_decisions(advice)
+        if other.decision.topic in CURED_TOPICS and isinstance(other.decision, Trade)
+    ]
+    return numbered.id not in taken[max(0, searches) :]
 
 
 def _twin_of(taken: Choice, options: Sequence[Choice], *, is_fix: bool) -> Choice | None:
@@ -99,14 +116,20 @@ def _targets_of_unknown_earlier_value(
     )
 
 
-def _matching_decision(before: Advice, numbered: NumberedDecision) -> Decision | None:
+def _matching_decision(
+    advice: Advice, before: Advice, numbered: NumberedDecision
+) -> Decision | None:
     """Return the decision of another advice with the same id, or else on the same subjects."""
     made, reply = numbered.decision, numbered.reply
-    find = customer_decisions_for if made.topic in CURED_TOPICS else decisions_besides_misses
+    raised: Sequence[Decision] = (
+        causes_raised_by_withdrawal(advice, before)
+        if made.topic in CURED_TOPICS
+        else decisions_besides_misses(before)
+    )
     subjects = set(reply.sites or reply.workloads)
     alike = (
         own
-        for part in find(before)
+        for part in raised
         for own in (part, *part.wholes)
         if own.topic == made.topic
         if own.id == numbered.id
@@ -123,7 +146,7 @@ def _matching_decision(before: Advice, numbered: NumberedDecision) -> Decision |
 def _decision_before_choice(advice: Advice, numbered: NumberedDecision) -> Decision | None:
     made, reply = numbered.decision, numbered.reply
     before = advice_before_choice(advice, numbered.id)
-    raised = _matching_decision(before, numbered)
+    raised = _matching_decision(advice, before, numbered)
     if (entry := trades_by_topic().get(made.topic)) is None:
         return raised and replace(raised, is_postponed=False)
     first, restating = next(iter(entry.choices.items()))

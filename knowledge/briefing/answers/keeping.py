@@ -1,35 +1,52 @@
-"""Reuses a result when choices are kept or remarks are written, since neither changes a figure."""
+"""Reuses a result when choices are kept or texts are typed, since neither changes a figure."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
 
+from facts.design import Design
 from facts.sections.own_words import OwnWords
+from facts.title_block import with_title_block_of
 from knowledge.advice import Advice
 from knowledge.briefing.choices.outcomes import ChoiceEffect
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.decisions import known_customer_decisions
-from knowledge.briefing.plan.planning import ids_of_accepted_misses
+from knowledge.briefing.plan.planning import ids_of_accepted_misses, known_fixes_of
 from knowledge.estate.assessment.answered_conditions import asked_conditions
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.search.lasting_results import with_inherited_results
+from knowledge.search.lasting_results import ChangeOfWords, inherit_results
 from knowledge.search.proposals.decided.holding import decided_answers, keeps_decided
-from knowledge.search.proposals.variants import advice_on_stated_sites
+from knowledge.search.proposals.variants import (
+    advice_on_stated_sites,
+    advice_with_words_of,
+    stated_design,
+)
+
+
+def advice_with_title_block(advice: Advice, design: Design) -> Advice | None:
+    """Return the advice on a design without a search; None if more than its title block differs."""
+    if with_title_block_of(stated_design(advice), design) != design:
+        return None
+    heir = advice_with_words_of(advice, design)
+    inherit_results(heir, advice, ChangeOfWords.TEXT, lambda _: True)
+    return heir
 
 
 def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     """Return the advice under other own words without a search; None if they may change it."""
-    earlier = advice.design.own_words.replies
+    change, earlier = (
+        _change_between(advice.design.own_words, words),
+        advice.design.own_words.answered,
+    )
     only_adds = all(
         key in words.replies
         and {*reply.held, *reply.changes} <= {*words.replies[key].held, *words.replies[key].changes}
         for key, reply in earlier.items()
     )
-    if not only_adds or advice_on_stated_sites(advice) is not advice:
+    joins_sites = advice_on_stated_sites(advice) is not advice
+    if not only_adds or (joins_sites and change is ChangeOfWords.KEPT_CHOICE):
         return None
-    if ids_of_accepted_misses(words) != ids_of_accepted_misses(advice.design.own_words):
-        return None  # the rest of the plan is worked out anew
     held_before = {own for reply in earlier.values() for own in reply.held}
     new_holds = words.holding_only(lambda own: own not in held_before)
     holds_more = any(reply.held for reply in new_holds.replies.values())
@@ -43,16 +60,29 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
         )
 
     fixes = _advice_after_each_known_fix(advice) if holds_more else ()
-    if not all(map(is_valid, (advice, *fixes))):
+    if not all(map(is_valid, (advice, *fixes))) or (joins_sites and holds_more):
         return None
-    heir, assessment = with_inherited_results(advice, words, is_valid), assessment_of(advice)
+    heir = advice_with_words_of(advice, replace(advice.design, own_words=words))
+    inherit_results(heir, advice, change, is_valid)
+    assessment = assessment_of(advice)
     was, now = (
         [*asked_conditions(own, assessment.rows, assessment.unchecked)] for own in (advice, heir)
     )
     return heir if was == now else None
 
 
+def _change_between(earlier: OwnWords, later: OwnWords) -> ChangeOfWords:
+    if ids_of_accepted_misses(earlier) != ids_of_accepted_misses(later):
+        return ChangeOfWords.ACCEPTED_MISS
+    was, now = (
+        {key: replace(reply, remark="", subject="") for key, reply in words.answered.items()}
+        for words in (earlier, later)
+    )
+    return ChangeOfWords.TEXT if was == now else ChangeOfWords.KEPT_CHOICE
+
+
 def _advice_after_each_known_fix(advice: Advice) -> Iterator[Advice]:
+    yield from (fix.trial.after for fix in known_fixes_of(advice))
     for decision in known_customer_decisions(advice):
         if isinstance(decision, Refused | Missed):
-            yield from (fix.tried.after for fix in decision.fixes or () if fix.tried)
+            yield from (fix.trial.after for fix in decision.fixes or ())

@@ -56,6 +56,7 @@ class NumberedDecision:
     reply: Reply
     earlier_id: str = ""
     """The id under which its reply is stored, if its misses were grouped otherwise then."""
+    is_asked_for: bool = False
 
     def words_with_reply(self, words: OwnWords, reply: Reply) -> OwnWords:
         """Return the own words with another reply to this decision."""
@@ -75,7 +76,7 @@ class NumberedDecision:
 
     def asked_for(self) -> NumberedDecision:
         """Return the decision as one whose choices are searched, whatever the budget."""
-        return replace(self, decision=replace(self.decision, is_postponed=False))
+        return replace(self, decision=replace(self.decision, is_postponed=False), is_asked_for=True)
 
 
 def _answer_meaning_current_choice(decision: Decision) -> str:

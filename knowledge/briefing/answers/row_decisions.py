@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
-from knowledge.briefing.choices.fixes import offered_fixes
 from knowledge.briefing.choices.needed_steps import problem_key, problems_of
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.decisions import decisions_on_refused
+from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
+from knowledge.briefing.plan import budget
 from knowledge.briefing.plan.planning import plan_with_accepted_misses
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.candidate_changes import is_shortage
 
 
 def decision_on_row(advice: Advice, row: Row) -> NumberedDecision | None:
@@ -20,10 +23,27 @@ def decision_on_row(advice: Advice, row: Row) -> NumberedDecision | None:
 
 
 def recommended_fix_for_row(advice: Advice, row: Row) -> Choice | None:
-    """Return the last fix of the plan that a missed row needs. A postponed one is searched now."""
+    """Return the last fix of the plan that a missed row needs; None if the plan has none yet."""
     faults = _faults_covering(advice, row)
-    fixes = offered_fixes(advice, faults[-1]) if faults else ()
-    return next((fix for fix in fixes if not fix.presumes), None)
+    return faults[-1].best_fix if faults and faults[-1].has_recommended_fix else None
+
+
+def is_row_postponed(advice: Advice, row: Row) -> bool:
+    """Tell whether a missed row belongs to a cause that is beyond the budget of the plan."""
+    return any(fault.is_postponed for fault in _faults_covering(advice, row))
+
+
+def row_groups_with_own_search(advice: Advice) -> list[tuple[Row, ...]]:
+    """Return the groups of missed rows for which JSON has a cure besides the fix of the plan.
+
+    Each takes about half the search of a cause. The rows of one shortage share their trials.
+    """
+    groups = [*missed_rows_grouped_by_cure(assessment_of(advice))]
+    of_shortages = [
+        rows for rows in groups if is_shortage(rows[0]) and recommended_fix_for_row(advice, rows[0])
+    ]
+    others = [rows for rows in groups if rows not in of_shortages]
+    return [*of_shortages, *others[: 2 * budget.BUDGET // budget.cost_of_one_search(advice)]]
 
 
 def _faults_covering(advice: Advice, row: Row) -> list[Refused | Missed]:

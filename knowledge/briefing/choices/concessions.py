@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 from math import inf
 
@@ -19,6 +20,8 @@ from knowledge.search.taking_cures import rows_still_missed
 from knowledge.search.trials import advice_after
 
 _NOT_RECOVERED = {"survive.site": "no", "second_copy.site": "none", "wishes.second_copy": "none"}
+_MAX_TAKEN_BACK = 8
+"""The most systems, from the most important, for which a trial asks whether they still fit."""
 
 
 def looser_limits(decision: Refused | Missed) -> Iterator[Choice]:
@@ -55,12 +58,15 @@ def fewer_recovered_systems(advice: Advice, decision: Refused | Missed) -> Itera
 
     ranked = _most_dispensable_first(advice, crowded)
     most = min(len(ranked), len({row.workload for row in crowded}) - 1)
-    names = next((ranked[:n] for n in range(1, most + 1) if makes_room(ranked[:n])), [])
-    for name in reversed(names[:-1]):
+    if most < 1 or not makes_room(ranked[:most]):
+        return
+    # Leaving out more never takes room, so halving finds the fewest.
+    fewest = 1 + bisect_left(range(1, most), True, key=lambda count: makes_room(ranked[:count]))
+    names = ranked[:fewest]
+    for name in names[-2::-1][:_MAX_TAKEN_BACK]:
         if makes_room(fewer := [other for other in names if other != name]):
             names = fewer
-    if names:
-        yield Choice("", changes=_left_out(advice, names))
+    yield Choice("", changes=_left_out(advice, names))
 
 
 def _most_dispensable_first(advice: Advice, rows: list[Row]) -> list[str]:

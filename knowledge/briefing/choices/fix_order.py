@@ -10,6 +10,7 @@ from typing import NamedTuple
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.changes import answer_at
 from knowledge.search.comparison.protection import lost_protection, sites_giving_up_cluster
@@ -20,6 +21,7 @@ from knowledge.search.proposals.as_built import have_same_blueprint
 from knowledge.search.trials import MISSED
 from knowledge.search.weakening import requirement_key
 
+_FEW_HOSTS = 2
 _LAYERS = ("wishes.guest_layer", "wishes.host_layer", "wishes.second_copy")
 _UNPROTECTED = {("deployment", "standalone"), *((layer, "nothing") for layer in _LAYERS)}
 _OF_METHOD = (*_LAYERS, "deployment", "offsite.azure", "offsite.backup", "second_copy.site")
@@ -44,6 +46,7 @@ class _Rank(NamedTuple):
     gives_up_event: bool
     unsettled: int
     relaxed_by: float
+    multiplies_hosts: bool
     missed_unproven_and_ending: tuple[int, int, int]
     drops_specified_protection: bool
     adds_azure_beside_recovery_site: bool
@@ -75,6 +78,7 @@ def _rank_of(fix: Choice) -> _Rank:
             ),
             3,
         ),
+        multiplies_hosts=_multiplies_hosts(fix),
         missed_unproven_and_ending=(_count_misses_left(fix), flaws.unproven, flaws.ending_releases),
         drops_specified_protection=any(
             (at.question, own) in _UNPROTECTED for at, own in fix.changes
@@ -84,6 +88,20 @@ def _rank_of(fix: Choice) -> _Rank:
         loses_protection=bool(lost_protection(before, after)),
         discouraged=flaws.discouraged,
         departure=_departure_of(fix),
+    )
+
+
+def _multiplies_hosts(fix: Choice) -> bool:
+    """Tell whether a fix adds so many hosts that larger ones are better, whatever else it mends."""
+    counts = (
+        (answer_at(fix.trial.before, point).value, now)
+        for point, now in fix.changed_answers.items()
+        if point.question == "host_count" and point.label in blueprint_of(fix.trial.before).sites
+    )
+    return any(
+        now - was > max(was, _FEW_HOSTS)
+        for was, now in counts
+        if isinstance(was, int) and isinstance(now, int)
     )
 
 

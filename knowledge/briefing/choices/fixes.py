@@ -10,7 +10,11 @@ from itertools import chain, islice
 from knowledge.advice import Advice
 from knowledge.briefing.choices.concessions import fewer_recovered_systems, looser_limits
 from knowledge.briefing.choices.fix_order import best_fix_first, is_known_to_cost_less
-from knowledge.briefing.choices.joined_cures import joined_cures, row_groups_to_cure
+from knowledge.briefing.choices.joined_cures import (
+    MAX_GROUPS_SEARCHED,
+    joined_cures,
+    row_groups_to_cure,
+)
 from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.choices.ways_out import (
@@ -127,7 +131,7 @@ def _second_options(
 def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
     """Yield a fix for each of the best cures of the first rows that have any."""
     groups = row_groups_to_cure(advice, decision)
-    for place, rows in enumerate(groups):
+    for place, rows in enumerate(groups[:MAX_GROUPS_SEARCHED]):
         cures = cures_for_row(advice, rows[0])
         sound = [own for own in cures if not own.presumes]
         for cure in [own for own in sound if not own.is_concession][:_MAX_CURES] or sound[:1]:
@@ -141,7 +145,7 @@ def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Ch
 def _rival_fixes(advice: Advice, decision: Missed) -> Iterator[Choice]:
     """Yield other changes of the sites that settle a miss. A larger change may cost less."""
     groups = row_groups_to_cure(advice, decision)
-    for cure in rival_cures(advice, [rows[0] for rows in groups]):
+    for cure in rival_cures(advice, [rows[0] for rows in groups[:MAX_GROUPS_SEARCHED]]):
         fix = Choice("", remedies=(Remedy(tuple(chain.from_iterable(groups)), cure),))
         if works_as_it_is(advice, decision, fix):
             yield fix

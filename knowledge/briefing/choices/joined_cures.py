@@ -18,6 +18,9 @@ from knowledge.search.cures import (
 from knowledge.search.shared_causes import extend_cure_to_same_cause, strictest_change_per_answer
 from knowledge.search.taking_cures import rows_still_missed
 
+MAX_GROUPS_SEARCHED = 8
+"""The most unlike systems of one cause that get a search of their own. The rest is a later step."""
+
 
 def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple[Row, ...]]:
     """Return the rows of like systems for which cures are searched, in the order of the design."""
@@ -39,11 +42,16 @@ def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple
 def joined_cures(advice: Advice, first: Remedy, others: Iterable[tuple[Row, ...]]) -> Choice:
     """Return the fix that begins with one cure, and adds one for all rows that it leaves missed."""
     steps: tuple[Remedy, ...] = (_spelled_out(advice, first),)
-    so_far: Advice | None = None
-    for group in others:
-        so_far = so_far or advice_after_remedies(advice, steps)
-        if (rows := rows_still_missed(so_far, group)) and (cure := cure_for_row(so_far, rows[0])):
-            steps, so_far = _with_step(steps, _spelled_out(so_far, Remedy(rows, cure))), None
+    waiting = list(others)
+    so_far = advice_after_remedies(advice, steps) if waiting else advice
+    for _ in range(MAX_GROUPS_SEARCHED):
+        waiting = [rows for group in waiting if (rows := rows_still_missed(so_far, group))]
+        if not waiting:
+            break
+        rows = waiting.pop(0)
+        if cure := cure_for_row(so_far, rows[0]):
+            steps = _with_step(steps, _spelled_out(so_far, Remedy(rows, cure)))
+            so_far = advice_after_remedies(advice, steps) if waiting else advice
     return Choice("", remedies=steps)
 
 

@@ -19,7 +19,7 @@ from facts.versions.withdrawal import without_choice
 from knowledge.advice import Advice
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.differences import PENDING
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.decided.architecture import architecture_in
 from knowledge.search.proposals.decided.holding import (
@@ -209,7 +209,7 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
         trial = trial_with_proposals(with_proposals_held(design, restored), advice)
         return _without_proposals_of_choice(trial, reply)
 
-    return cached_across_keeping(advice, f"before {reply_id}", withdraw)
+    return cached_until_accepting(advice, f"before {reply_id}", withdraw)
 
 
 def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:

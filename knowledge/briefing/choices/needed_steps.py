@@ -11,6 +11,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.comparison.protection import sites_giving_up_cluster
+from knowledge.search.lasting_results import with_words_of
 from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.search.weakening import requirement_key
@@ -54,6 +55,21 @@ def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None
     if design is None:
         return None
     return advice if design == start else trial_with_proposals(design, advice)
+
+
+def was_tried_on(fix: Choice, advice: Advice) -> bool:
+    """Tell whether a fix was tried on this design, if perhaps under earlier words."""
+    design = stated_design(advice)
+    return with_words_of(stated_design(fix.trial.before), design) == design
+
+
+def place_in_plan(advice: Advice, fix: Choice) -> tuple[Advice, Advice]:
+    """Return the advice after the earlier steps of the plan, without a fix and with it."""
+    earlier = [step.best_fix.trial.after for step in fix.earlier_steps[-1:]]
+    before = earlier[0] if earlier else advice
+    if was_tried_on(fix, before):
+        return fix.trial.before, fix.trial.after
+    return before, advice_after_fixes(before, [fix]) or before
 
 
 def settles_as_tried(fix: Choice, before: Advice, after: Advice | None) -> bool:

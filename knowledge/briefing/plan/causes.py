@@ -150,6 +150,11 @@ def _place_in_plan(
     )
 
 
+def is_shortage_of_site_or_link(cause: Refused | Missed) -> bool:
+    """Tell whether a cause is a lack of something that all systems share, such as memory."""
+    return _stage_and_rows_to_order_by(cause)[0] is _Stage.SHORTAGE
+
+
 def _stage_and_rows_to_order_by(cause: Refused | Missed) -> tuple[_Stage, list[Row]]:
     if isinstance(cause, Refused) and not cause.is_for_missed_target:
         return _Stage.BLOCKED_SITE if cause.sites else _Stage.BLOCKED_SYSTEM, []

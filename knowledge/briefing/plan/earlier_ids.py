@@ -1,4 +1,4 @@
-"""Finds the rows for which release 1.7 or 1.8 gave out the id of a miss or a refusal.
+"""Finds the rows for which an earlier release gave out the id of a miss or a refusal.
 
 Such an id is a checksum of the rows that one fix cured. The fixes have changed since, so likely
 sets of rows are tried against the checksum. A set is an integer with one bit for each fact.
@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import reduce
 from hashlib import sha256
 from itertools import chain, islice
@@ -22,12 +23,15 @@ from knowledge.briefing.plan.causes import (
     causes_of,
     facts_of_missed_row,
     missed_decision,
+    missed_requirements_key,
     with_remedies,
 )
 from knowledge.estate.assessment.causes import LACK_OF_ROOM
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.candidate_changes import is_shortage
+from knowledge.search.trials import is_small_design
 
 _MAX_SETS = 70_000
 """The checksum has 32 bits, so a wrong set matches in about one of 60,000 searches."""
@@ -70,23 +74,60 @@ def decision_behind_id(
     refusals = [cause for cause in causes if isinstance(cause, Refused)]
     if unchanged := next((own for own in refusals if own.id == decision_id), None):
         return unchanged
-    for refusal in refusals if topic == "refused" else [None]:
-        found = rows_behind_id(
+    known_groups = [*_rows_of_likely_decisions(advice, listed, causes)]
+
+    def search(fixed_facts: Sequence[object], rows: Mapping[Row, object]) -> tuple[Row, ...] | None:
+        return rows_behind_id(
             decision_id,
-            facts_by_row,
-            fixed_facts=refusal.facts if refusal else (),
-            known_groups=[own.rows for own in (*listed, *causes)],
+            rows,
+            fixed_facts=fixed_facts,
+            known_groups=known_groups,
             blueprint=blueprint_of(advice),
         )
-        if covered := set(found or ()):
-            remedies = _remedies_for_covered_rows(groups, covered)
-            if refusal is None:
-                return missed_decision(advice, remedies)
-            return with_remedies(advice, refusal, [*refusal.remedies, *remedies])
+
+    if topic == "missed":
+        found = search((), facts_by_row)
+        return missed_decision(advice, _remedies_for(groups, found)) if found else None
+    for refusal in refusals:
+        for facts in _facts_in_earlier_ids(advice, refusal):
+            if (found := search(facts, facts_by_row)) is not None:
+                return replace(
+                    refusal,
+                    remedies=(*refusal.remedies, *_remedies_for(groups, found)),
+                    facts=(*facts, *(facts_by_row[row] for row in found)),
+                )
     return None
 
 
-def _remedies_for_covered_rows(groups: Iterable[Sequence[Row]], covered: set[Row]) -> list[Remedy]:
+def _rows_of_likely_decisions(
+    advice: Advice, listed: Sequence[Refused | Missed], causes: Sequence[Refused | Missed]
+) -> Iterator[list[Row]]:
+    """Yield today's groups of rows, and those into which 1.9 joined the causes that it postponed."""
+    groups = [fault.rows for fault in (*listed, *causes)]
+    for faults in (listed, causes):
+        alike = group_by_key((missed_requirements_key(fault), fault) for fault in faults)
+        groups += ([row for fault in same for row in fault.rows_to_cure] for same in alike.values())
+    yield from groups
+    yield from (_rows_listed_in_large_design(advice, rows) for rows in groups)
+
+
+def _facts_in_earlier_ids(advice: Advice, refusal: Refused) -> Iterator[Sequence[object]]:
+    yield refusal.facts
+    rows = _rows_listed_in_large_design(advice, refusal.rows)
+    if len(rows) < len(refusal.rows):
+        yield with_remedies(advice, refusal, [Remedy(tuple(rows), None)]).facts
+
+
+def _rows_listed_in_large_design(advice: Advice, rows: list[Row]) -> list[Row]:
+    """Up to 1.9, the recoveries of a refused system waited for its refusal, and were in no id."""
+    if is_small_design(advice):
+        return rows
+    refused = {obstacle.name for obstacle in blueprint_of(advice).obstacles}
+    return [row for row in rows if not row.chain or is_shortage(row) or row.workload not in refused]
+
+
+def _remedies_for(groups: Iterable[Sequence[Row]], found: Iterable[Row]) -> list[Remedy]:
+    covered = set(found)
     parts = (tuple(row for row in rows if row in covered) for rows in groups)
     return [Remedy(rows, None) for rows in parts if rows]
 

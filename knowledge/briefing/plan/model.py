@@ -6,7 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import Missed, Refused
+from knowledge.briefing.decision_kinds import Decision, Missed, Refused
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA
+
+_ALWAYS_TOLD = ("guest-cluster", HYPER_V_REPLICA)
+"""The options whose refusal page one states even if no fix has been searched yet."""
 
 
 @dataclass(frozen=True)
@@ -22,6 +26,7 @@ class Plan:
     accepted: tuple[Refused | Missed, ...]
     ids_by_earlier_id: Mapping[str, tuple[str, ...]]
     """The decisions that now stand for a stored id under which nothing was decided."""
+    budget_left: int
 
     @property
     def steps(self) -> tuple[Refused | Missed, ...]:
@@ -30,5 +35,11 @@ class Plan:
 
     @property
     def is_partial(self) -> bool:
-        """Whether the design is too large for all its fixes to be searched at once."""
+        """Whether the budget ended before all causes were searched."""
         return any(own.is_postponed for own in self.decisions)
+
+
+def is_folded(decision: Decision) -> bool:
+    """Tell whether a cause is postponed, and page one may merely count it."""
+    obstacles = decision.obstacles if isinstance(decision, Refused) else ()
+    return decision.is_postponed and not any(option in _ALWAYS_TOLD for _, option in obstacles)

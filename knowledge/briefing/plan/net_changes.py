@@ -19,6 +19,7 @@ from knowledge.search.comparison.protection import sites_giving_up_cluster
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.fixed_facts import facts_presumed
+from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import stated_design
 from knowledge.search.trials import trial_as_it_stands
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
@@ -37,14 +38,15 @@ def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fix
         if (
             place != max(fixes)
             and not is_free
-            and (trial := _trial_if_as_good(advice, shorter, after))
+            and (trial := _trial_if_as_good(advice, shorter, after, shortened=fixes[place]))
         ):
             fixes, after = shorter, trial
             continue
         for points in _separate_changes(fixes[place]):
             fix = _without_answers(fixes[place], points)
             is_left = fix.changes or fix.remedies
-            if is_left and (trial := _trial_if_as_good(advice, fixes | {place: fix}, after)):
+            shorter = fixes | {place: fix}
+            if is_left and (trial := _trial_if_as_good(advice, shorter, after, shortened=fix)):
                 # A setting that is merely proposed instead still has to be made, and so be told.
                 is_proposed = points[0].entity == "workload" and trial.is_proposed(*points[0].key)
                 if not is_proposed:
@@ -74,8 +76,15 @@ def _fails_on_same_proposals(advice: Advice, fixes: Fixes, whole: Advice) -> boo
     return not problems_of(trial) <= problems_of(whole)
 
 
-def _trial_if_as_good(advice: Advice, fixes: Fixes, whole: Advice) -> Advice | None:
-    if _fails_on_same_proposals(advice, fixes, whole):
+def _trial_if_as_good(
+    advice: Advice, fixes: Fixes, whole: Advice, *, shortened: Choice
+) -> Advice | None:
+    # What is proposed because of a fix would go with it, and only a new proposal shows the result.
+    was, now = (
+        proposed_architecture(state.design)
+        for state in (shortened.trial.before, shortened.trial.after)
+    )
+    if was == now and _fails_on_same_proposals(advice, fixes, whole):
         return None
     trial = advice_after_fixes(advice, fixes.values())
     if trial is None or not problems_of(trial) <= problems_of(whole):

@@ -12,8 +12,10 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
     problems_covered,
+    problems_of,
+    problems_raised,
 )
-from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Missed, Refused
+from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Choice, Missed, Refused
 from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
 from knowledge.briefing.plan.model import Plan
@@ -23,8 +25,11 @@ from knowledge.briefing.plan.net_changes import (
 )
 from knowledge.briefing.plan.open_faults import OpenFaults
 from knowledge.briefing.plan.steps import StepSearch
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_across_keeping, cached_until_accepting
+from knowledge.search.proposals.decided.holding import decided_answers
 from knowledge.search.proposals.variants import stated_design
+
+_FIRST_SEARCH = "search without accepted misses"
 
 
 def plan_of(advice: Advice) -> Plan | None:
@@ -35,9 +40,27 @@ def plan_of(advice: Advice) -> Plan | None:
 
 def plan_with_accepted_misses(advice: Advice) -> Plan | None:
     """Return the plan, even if it only has accepted misses; None for a design without faults."""
-    return cached_across_keeping(
+    return cached_until_accepting(
         advice, "plan", lambda: _find_plan(advice) if causes_of(advice) else None
     )
+
+
+def causes_raised_by_withdrawal(advice: Advice, before: Advice) -> list[Refused | Missed]:
+    """Return the causes of the design ``before`` a fix. Only those that it removed are planned."""
+    remaining = [
+        cause
+        for cause in causes_of(before)
+        if problems_raised(before, cause) <= problems_of(advice)
+    ]
+    plan = _plan_from(StepSearch(before, accepted=remaining).run())
+    return [*plan.decisions, *remaining]
+
+
+def known_fixes_of(advice: Advice) -> list[Choice]:
+    """Return the fixes from which the plan starts anew when a miss is accepted, if searched."""
+    search: StepSearch | None = advice.worked_out(_FIRST_SEARCH)
+    causes = search.fixes_by_problems.values() if search else ()
+    return [fix for cause in causes for fix in cause.fixes or ()]
 
 
 def ids_of_accepted_misses(words: OwnWords) -> set[str]:
@@ -99,8 +122,22 @@ def _ids_standing_for(advice: Advice, earlier_id: str, plan: Plan) -> tuple[str,
 def _plan_beside(
     advice: Advice, accepted_ids: set[str], accepted: Iterable[Refused | Missed]
 ) -> Plan:
-    search = StepSearch(advice, accepted_ids, accepted)
-    search.run()
+    # A file that is opened also searches without its accepted misses first, and so gets the same.
+    search = cached_across_keeping(advice, _FIRST_SEARCH, lambda: StepSearch(advice).run())
+    if accepted_ids:
+        # The trials of the first search are remembered, but know nothing that was decided since.
+        is_current = decided_answers(search.start.design) == decided_answers(advice.design)
+        search = StepSearch(
+            search.start if is_current else advice,
+            accepted_ids=accepted_ids,
+            accepted=accepted,
+            known=search.fixes_by_problems,
+        ).run()
+    return _plan_from(search)
+
+
+def _plan_from(search: StepSearch) -> Plan:
+    advice = search.start
     fixes = {
         place: own.best_fix for place, own in enumerate(search.found) if own.has_recommended_fix
     }
@@ -118,7 +155,13 @@ def _plan_beside(
         if fix or not found.has_recommended_fix:
             decisions.append(_following(advice, faults.take(cause), decisions))
     kept = tuple(_following(advice, own, decisions) for own in search.accepted)
-    return Plan(tuple(decisions), after=state, accepted=kept, ids_by_earlier_id={})
+    return Plan(
+        tuple(decisions),
+        after=state,
+        accepted=kept,
+        ids_by_earlier_id={},
+        budget_left=search.budget.left,
+    )
 
 
 def _following(

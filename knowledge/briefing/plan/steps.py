@@ -2,48 +2,67 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import Self
 
 from knowledge.advice import Advice
 from knowledge.briefing.choices.fixes import offered_fixes, tried_fix
 from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
     problems_covered,
+    problems_raised,
     settles_as_tried,
+    was_tried_on,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.plan.causes import causes_of, missed_requirements_key, with_remedies
+from knowledge.briefing.plan.budget import Budget
+from knowledge.briefing.plan.causes import (
+    causes_of,
+    is_shortage_of_site_or_link,
+    missed_requirements_key,
+    with_remedies,
+)
+from knowledge.briefing.plan.model import is_folded
 from knowledge.briefing.plan.open_faults import OpenFaults
 from knowledge.search.closest_figures import is_beyond_every_method
-from knowledge.search.trials import MAX_WHOLE_WORKLOADS
 
-BUDGET = 2000
-"""The work for the plan of a large design, in workloads judged. It is charged in advance, so that
-the result depends on neither a clock nor a cache."""
-_WHOLE_TRIALS_FOR_STEP, _EXCERPTS_FOR_MISS, _EXCERPTS_FOR_REFUSAL = 4, 3, 45
+KnownFixes = Mapping[Hashable, Refused | Missed]
+"""Causes with their fixes, by the problems that they raise."""
 
 
 class StepSearch:
-    """Works through the causes of a design. ``state`` is the design after the ``found`` ones."""
+    """Works through the causes of a design. ``state`` is the design after the ``found`` ones.
+
+    It leaves alone the misses that are ``accepted``, and those that turn out to have one of the
+    ``accepted_ids``. Fixes that are ``known`` from another search are tried before any other.
+    """
 
     def __init__(
-        self, advice: Advice, accepted_ids: Collection[str], accepted: Iterable[Refused | Missed]
+        self,
+        advice: Advice,
+        *,
+        accepted_ids: Collection[str] = (),
+        accepted: Iterable[Refused | Missed] = (),
+        known: KnownFixes | None = None,
     ) -> None:
-        self.state = advice
+        self.start = self.state = advice
         self.found: list[Refused | Missed] = []
         self.accepted: list[Refused | Missed] = []
-        self._advice, self._accepted_ids, self._faults = advice, accepted_ids, OpenFaults(advice)
+        self.fixes_by_problems: dict[Hashable, Refused | Missed] = {}
+        self.budget = Budget(advice)
+        self._accepted_ids, self._known = accepted_ids, known or {}
+        self._faults = OpenFaults(advice)
         self._left_alone: set[Hashable] = set()
         self._settled: set[Hashable] = set()
         self._searched: dict[str, Refused | Missed] = {}
-        self._budget = BUDGET
+        """The causes that are paid for and not taken yet."""
         for decision in accepted:
             self._faults.withhold(decision)
             self._accept(decision)
 
-    def run(self) -> None:
+    def run(self) -> Self:
         """Take all fixes, then the concessions, and last list what is left without a fix."""
         waiting = set[Hashable]().union(
             *map(self._problems_of, filter(self._is_out_of_reach, causes_of(self.state)))
@@ -53,16 +72,37 @@ class StepSearch:
                 self._take(cause)
             else:
                 waiting |= self._problems_of(cause)
-        waiting = set()
+        # No target is relaxed while a fix that is still to be searched may reach it.
+        if not (self._has_step and causes_of(self.state, without=self._left_alone | waiting)):
+            self._take_concessions()
+        self._list_the_rest()
+        return self
+
+    def _take_concessions(self) -> None:
+        waiting: set[Hashable] = set()
         while cause := self._next_cause(waiting):
             if cause.has_recommended_fix:
                 self._take(self._with_like_concessions(cause))
             else:
                 waiting |= self._problems_of(cause)
-        left = map(self._with_fixes, causes_of(self.state, without=self._left_alone))
-        for first, *others in group_by_key((self._kind_of_rest(own), own) for own in left).values():
-            remedies = [remedy for own in (first, *others) for remedy in own.remedies]
+
+    def _list_the_rest(self) -> None:
+        left = map(self._without_a_step, causes_of(self.state, without=self._left_alone))
+        groups = group_by_key((_kind_of_rest(cause), cause) for cause in left).values()
+        for first, *others in sorted(groups, key=lambda causes: is_folded(causes[0])):
+            remedies = [remedy for cause in (first, *others) for remedy in cause.remedies]
             self._take(with_remedies(self.state, first, remedies))
+
+    def _without_a_step(self, cause: Refused | Missed) -> Refused | Missed:
+        """Return a cause for which nothing was found, or else postpone it."""
+        searched = self._searched.get(cause.id)
+        if searched and not searched.has_recommended_fix:
+            return replace(cause, fixes=searched.fixes, raised_in=self.state)
+        return replace(cause, is_postponed=True, raised_in=self.state)
+
+    @property
+    def _has_step(self) -> bool:
+        return any(cause.has_recommended_fix for cause in self.found)
 
     def _is_out_of_reach(self, cause: Refused | Missed) -> bool:
         is_blocked = isinstance(cause, Refused) and not cause.is_for_missed_target
@@ -70,54 +110,47 @@ class StepSearch:
             is_beyond_every_method(self.state, row) for row in cause.rows_to_cure
         )
 
-    def _kind_of_rest(self, cause: Refused | Missed) -> Hashable:
-        return cause.id if cause.fixes else (cause.is_postponed, missed_requirements_key(cause))
-
     def _next_cause(self, waiting: set[Hashable]) -> Refused | Missed | None:
+        """Return the first cause with its fixes, unless the budget is spent.
+
+        Only a shortage may overtake it, since any other fix could differ without the first.
+        """
         causes = causes_of(self.state, without=self._left_alone | waiting)
-        affordable = next(filter(self._is_affordable, causes), None)
-        return affordable and self._with_fixes(affordable)
+        candidates = (*causes[:1], *filter(self.budget.is_free, causes[1:]))
+        affordable = next(filter(self._is_affordable, candidates), None)
+        return affordable and self._with_fixes(affordable, self.state)
 
     def _problems_of(self, cause: Refused | Missed) -> frozenset[Hashable]:
         return problems_covered(self.state, cause)
 
-    def _cost_of(self, cause: Refused | Missed) -> int:
-        workloads = len(self._advice.design.workloads)
-        if workloads <= MAX_WHOLE_WORKLOADS or cause.id in self._searched:
-            return 0
-        groups = (own for own in cause.remedies if not own.cured_along)
-        excerpts = _EXCERPTS_FOR_MISS * sum(own.rows[0].status.is_known for own in groups)
-        if isinstance(cause, Refused):
-            unlike = {self.state.alike("workload", name)[0] for name in cause.workloads}
-            excerpts += _EXCERPTS_FOR_REFUSAL * (len(unlike) + len(cause.sites))
-        return excerpts and _WHOLE_TRIALS_FOR_STEP * workloads + excerpts * MAX_WHOLE_WORKLOADS
-
     def _is_affordable(self, cause: Refused | Missed) -> bool:
-        return not self._searched or self._cost_of(cause) <= max(self._budget, 0)
+        return cause.id in self._searched or self.budget.allows(cause, has_step=self._has_step)
 
-    def _with_fixes(self, cause: Refused | Missed, state: Advice | None = None) -> Refused | Missed:
+    def _with_fixes(self, cause: Refused | Missed, state: Advice) -> Refused | Missed:
         """Return a cause with its fixes. One that has waited unchanged is not searched again."""
-        state = state or self.state
-        if not self._is_affordable(cause):
-            return replace(cause, is_postponed=True, raised_in=state)
-        self._budget -= self._cost_of(cause)
-        if (known := self._searched.get(cause.id)) is None:
+        problems = problems_raised(state, cause)
+        if (earlier := self._searched.get(cause.id)) is None:
+            self.budget.charge(cause)
+            earlier = self._known.get(problems)
+            earlier = earlier if earlier and _is_worth_reusing(earlier, state) else None
+        fixes = _fixes_that_still_work(earlier, cause, state) if earlier else None
+        if fixes is None:
             fixes = offered_fixes(state, cause)
-        elif not known.has_recommended_fix:
-            fixes = known.fixes or ()
-        else:
-            after = advice_after_fixes(state, [known.best_fix])
-            if after and settles_as_tried(known.best_fix, state, after):
-                fixes = tried_fix(known.best_fix, cause, state, after), *(known.fixes or ())[1:]
-            else:
-                fixes = offered_fixes(state, cause)
-        # A fix that only undoes what an earlier step has undone would never end the search.
-        fixes = tuple(
-            own for own in fixes if not (own.tried and own.tried.settled <= self._settled)
-        )
-        cause = replace(cause, fixes=fixes, raised_in=state)
+        cause = replace(cause, fixes=tuple(filter(self._is_progress, fixes)), raised_in=state)
         self._searched[cause.id] = cause
+        self.fixes_by_problems.setdefault(problems, replace(cause, fixes=fixes))
         return cause
+
+    def _is_progress(self, fix: Choice) -> bool:
+        """Tell whether a fix does more than undo what has undone an earlier step.
+
+        More of the same part is progress: a later step may have used up the room.
+        """
+        answers = fix.trial.difference.answers.values()
+        only_enlarges = answers and all(answer.is_raised for answer in answers)
+        return not fix.trial.settled <= self._settled or bool(
+            only_enlarges and not fix.is_concession
+        )
 
     def _with_like_concessions(self, first: Refused | Missed) -> Refused | Missed:
         """Return one cause for all systems that have to relax the same target."""
@@ -127,7 +160,8 @@ class StepSearch:
             causes = (
                 own for own in causes_of(after, without=seen) if missed_requirements_key(own) == key
             )
-            cause = next((self._with_fixes(own, after) for own in causes), None)
+            cause = next(causes, None)
+            cause = self._with_fixes(cause, after) if cause and self._is_affordable(cause) else None
             if not (cause and cause.has_recommended_fix and cause.best_fix.is_concession):
                 break
             alike.append(cause)
@@ -141,7 +175,7 @@ class StepSearch:
             self.state, first, [remedy for own in alike for remedy in own.remedies]
         )
         fixes = [tried_fix(_joined([own.best_fix for own in alike]), whole, self.state, after)]
-        seconds = [[fix for fix in own.fixes or () if fix.tried][-1] for own in alike]
+        seconds = [cause.fixes[-1] for cause in alike if cause.fixes]
         differ = any(second is not own.best_fix for second, own in zip(seconds, alike, strict=True))
         if differ and (other := advice_after_fixes(self.state, seconds)):
             fixes.append(tried_fix(_joined(seconds), whole, self.state, other))
@@ -150,7 +184,10 @@ class StepSearch:
 
     def _take(self, cause: Refused | Missed) -> None:
         decision = self._faults.take(cause)
+        # A cause that comes back is charged again, so every plan ends.
+        self._searched.pop(cause.id, None)
         if decision.id in self._accepted_ids:
+            self.budget.refund(cause)
             self._accept(decision)
             return
         self.found.append(cause)
@@ -161,6 +198,32 @@ class StepSearch:
     def _accept(self, decision: Refused | Missed) -> None:
         self.accepted.append(decision)
         self._left_alone.update(*map(self._problems_of, (decision, *decision.settles)))
+
+
+def _kind_of_rest(cause: Refused | Missed) -> Hashable:
+    return cause.id if cause.fixes or cause.is_postponed else missed_requirements_key(cause)
+
+
+def _is_worth_reusing(known: Refused | Missed, state: Advice) -> bool:
+    """Tell whether the fixes of another search may serve where some of its steps are left out."""
+    if not known.has_recommended_fix or was_tried_on(known.best_fix, state):
+        return True
+    # A size, or one part of a wider fix, may have served only the step that is left out.
+    owners = {point.entity for point in known.best_fix.trial.difference.answers}
+    return len(owners) == 1 and not is_shortage_of_site_or_link(known)
+
+
+def _fixes_that_still_work(
+    earlier: Refused | Missed, cause: Refused | Missed, state: Advice
+) -> tuple[Choice, ...] | None:
+    """Return the fixes that were found for another state; None if the best one fails in this."""
+    if not earlier.has_recommended_fix:
+        return earlier.fixes
+    best, *others = earlier.fixes or ()
+    after = advice_after_fixes(state, [best])
+    if not (after and settles_as_tried(best, state, after)):
+        return None
+    return tried_fix(best, cause, state, after), *others
 
 
 def _joined(fixes: Sequence[Choice]) -> Choice:

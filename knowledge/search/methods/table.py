@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 
 from facts.design_builder import MAX_WORKLOADS
 from knowledge.advice import Advice
@@ -15,6 +15,7 @@ from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Event, Role
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Change, design_with_changes
+from knowledge.search.lasting_results import cached_until_deciding
 from knowledge.search.methods.additions import additions_of_method
 from knowledge.search.methods.conflicts import host_row_with_conflict, site_row_with_conflict
 from knowledge.search.methods.designs import (
@@ -90,6 +91,12 @@ MAIN_COPIES = (HYPER_V_REPLICA, "application", _DFS)
 def method_table(advice: Advice, name: str, new_site: str) -> MethodTable:
     """Return a workload's table of methods, which is cached for all readers of an advice."""
     return advice.once(f"methods {new_site} {name}", lambda: MethodTable(advice, name, new_site))
+
+
+def method_table_to_read(advice: Advice, name: str, new_site: str) -> MethodTable:
+    """Return the table for a document. Its designs may have earlier words; take none of them."""
+    find = partial(method_table, advice, name, new_site)
+    return cached_until_deciding(advice, f"methods to read {new_site} {name}", find)
 
 
 def method_table_on_whole_design(advice: Advice, name: str, new_site: str) -> MethodTable:

@@ -11,6 +11,7 @@ from facts.adoption import effective_adopted_answers_by_entity
 from facts.answers import BLANKS
 from facts.design import WHOLE_DESIGN, Design, Entity
 from facts.question_bank import NO_LIMIT, UNKNOWN, Value
+from facts.title_block import TITLE_BLOCK
 from facts.versions.signed_versions import binding_signed_design, signed_entities_by_present_name
 from knowledge.search.proposals.answers.site_loss import propose_copies_for_site_loss
 from knowledge.search.proposals.open_points import Proposed
@@ -20,7 +21,7 @@ _Answer = TypeVar("_Answer")
 _NAMING_A_SITE = ("site", "second_copy.site")
 _KIND = ("role", "product")
 _RECOGNISED_BY = (*_KIND, "memory", "tolerated.outage")
-_TITLE_BLOCK = ("project", "customer", "author", "reviewer", "version", "as_of")
+_NO_EDITS = (*TITLE_BLOCK, "as_of")
 _PROPOSED_UP_TO_1_6 = frozenset(
     {
         *cluster_plan.FIGURES.values(),
@@ -180,7 +181,7 @@ def _without_names(design: Design) -> list[object]:
     )
     providers = dependencies.resolve_dependencies(design.workloads).providers
     contents: list[object] = [
-        {key: value for key, value in design.answers.items() if key not in _TITLE_BLOCK},
+        {key: value for key, value in design.answers.items() if key not in _NO_EDITS},
         [cluster_plan.requested_group_and_cluster_number(design, name) for name in workloads],
         {
             frozenset(map(sites.get, link.between)): (link.answers, link.today)

@@ -12,7 +12,7 @@ from facts.design import Design
 from facts.versions.signed_versions import binding_signed_design
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_across_keeping, with_words_of
 from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.as_built import built_platforms, have_same_blueprint
 from knowledge.search.proposals.candidates import OwnPatterns
@@ -54,6 +54,7 @@ __all__ = [
     "Variant",
     "adopted",
     "advice_on_stated_sites",
+    "advice_with_words_of",
     "default_number",
     "numbered_variants_of",
     "proposal_of",
@@ -125,7 +126,7 @@ class Proposal:
         """
         if not 1 <= number <= len(self.variants):
             raise ValueError(f"there is no variant {number}; this design has {len(self.variants)}")
-        variant = replace(self.variants[number - 1].design, own_words=self.given.own_words)
+        variant = with_words_of(self.variants[number - 1].design, self.given)
         design = adopted(released_for_variant(variant))
         return propose(design, self.advice.as_of, self.advice)
 
@@ -277,6 +278,14 @@ def advice_on_stated_sites(advice: Advice) -> Advice:
     """Return the advice, or that on its best rival if its variant has joined two sites unasked."""
     apart: Advice | None = advice.worked_out(_APART)
     return apart or advice
+
+
+def advice_with_words_of(advice: Advice, design: Design) -> Advice:
+    """Return the advice under the title block and own words of a design, with the same proposal."""
+    reworded = advise(with_words_of(advice.design, design), advice.as_of, advice)
+    if (apart := advice_on_stated_sites(advice)) is not advice:
+        reworded.once(_APART, lambda: advice_with_words_of(apart, design))
+    return reworded
 
 
 def stated_design(advice: Advice) -> Design:

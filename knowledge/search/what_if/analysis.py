@@ -19,6 +19,7 @@ from knowledge.search.changes import (
     changeable_points,
     word_and_number_answer_points,
 )
+from knowledge.search.lasting_results import cached_until_deciding
 from knowledge.search.trials import Progress, Trials, advice_after
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
 from knowledge.search.what_if.open_questions import distinct_shown_decisions
@@ -254,7 +255,9 @@ class Inquiries:
 def what_if_searches_of(advice: Advice) -> Inquiries:
     """Return the what-if searches about an advice; all readers of the advice share them."""
     # a copy, so that no reference cycle keeps the advice alive
-    return advice.once("inquiries", lambda: Inquiries(copy_without_evaluating_lazy_fields(advice)))
+    return cached_until_deciding(
+        advice, "inquiries", lambda: Inquiries(copy_without_evaluating_lazy_fields(advice))
+    )
 
 
 def _questions_behind_reasons(

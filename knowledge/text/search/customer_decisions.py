@@ -16,7 +16,6 @@ from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import advice_before_choice
-from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.outcomes.lost_data import (
     workloads_partly_in_offsite_backup,
     workloads_restored_after_site_loss,
@@ -31,7 +30,7 @@ from knowledge.estate.capacity.offsite_restores import (
 )
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, guidance
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.text.answer_changes import join_actions
 from knowledge.text.briefing import risks
 from knowledge.text.catalogue import first_existing_phrase, phrase
@@ -47,7 +46,6 @@ from knowledge.text.estate.cures import (
 )
 from knowledge.text.estate.machine_sets import (
     display_name_for_subjects,
-    join_names_with_and,
     name_for_vms_lacking,
 )
 from knowledge.text.explanation import answer_text, duration_text
@@ -226,7 +224,7 @@ def _cached_choice_text(
         effect_of_choice(advice, numbered, choice) is None,
     )
     key = f"text of {numbered.id} {choice.id} {state} {words.language}"
-    return cached_across_keeping(advice, key, lambda: _choice_text(words, numbered, choice))
+    return cached_until_accepting(advice, key, lambda: _choice_text(words, numbered, choice))
 
 
 def _choice_text(
@@ -248,7 +246,6 @@ def _choice_text(
         texts += _terms_of_restore(words, decision)
     if effect and choice.tried and not choice.withdraws:
         texts = texts if any(texts) else [phrase("plan.settled", language)]
-        texts.insert(0, _needed_steps_text(advice, choice, language))
     texts.append(_drawback_text(decision, choice, language))
     has_no_way = choice.is_current and choice.is_recommended and not numbered.is_made
     if isinstance(decision, kinds.Refused | kinds.Missed) and has_no_way:
@@ -383,16 +380,6 @@ def hints_text(advice: Advice, fault: kinds.Refused | kinds.Missed, language: st
             if not set(refusal.names).isdisjoint(fault.names)
         )
     return join_sentences(dict.fromkeys(texts), language)
-
-
-def _needed_steps_text(advice: Advice, fix: kinds.Choice, language: str) -> str:
-    """Name the earlier changes of the plan that the effect of a fix includes."""
-    ids = {step.id for step in steps_needed_by(advice, fix)}
-    numbers = [str(own.number) for own in numbered_decisions(advice) if own.decision.id in ids]
-    if not numbers:
-        return ""
-    key = "plan.needs.one" if len(numbers) == 1 else "plan.needs.many"
-    return phrase(key, language, numbers=join_names_with_and(numbers, language))
 
 
 def _how_to_confirm(words: _DecisionWriter, decision: kinds.Conditional) -> str:

@@ -30,7 +30,7 @@ from knowledge.reasoning.explain.obstacles import (
     parent_option_may_be_chosen,
 )
 from knowledge.reasoning.resolved_answers import other_site_for_second_copy, resolved_answers_of
-from knowledge.search.lasting_results import cached_across_keeping
+from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.search.what_if.refusals import (
     LAYERS,
     root_cause_obstacles,
@@ -80,7 +80,7 @@ class Refusal:
 
 def worded_refusals(advice: Advice, language: str) -> tuple[Refusal, ...]:
     """Return all refusals of an advice in words. The result is cached."""
-    return cached_across_keeping(
+    return cached_until_accepting(
         advice, f"refusals {language}", lambda: tuple(_build_merged_refusals(advice, language))
     )
 

@@ -8,7 +8,6 @@ from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Decision
 from knowledge.briefing.decisions import decisions_on_refused, other_ways_out
 from knowledge.briefing.plan.net_fix import NetFix
-from knowledge.search.trials import is_small_design
 from knowledge.text.catalogue import phrase
 from knowledge.text.plan.fixes import FixWriter
 from knowledge.text.search.customer_decisions import choice_instruction
@@ -51,9 +50,8 @@ def ways_out_text(advice: Advice, refusal: Refusal, language: str) -> str:
 
 
 def _with_needed_steps(advice: Advice, decision: Decision, fix: Choice, language: str) -> str:
-    """Return a fix after the earlier steps that it needs. A large design names them all."""
-    is_searched = fix.tried and is_small_design(advice)
-    steps = steps_needed_by(advice, fix) if is_searched else fix.earlier_steps
+    """Return a fix after the earlier steps that it needs."""
+    steps = steps_needed_by(advice, fix)
     final = fix.tried.after if fix.tried else None
     writers = (FixWriter(NetFix(advice, step.best_fix, final), language) for step in steps)
     texts = [words.label(with_risks=True) for words in writers]
