@@ -1,6 +1,6 @@
 """Measures, and writes docs/figures.md: ``python -m benchmarks [PART ...]``.
 
-Without a name it measures all parts, which takes over an hour. The parts browser, changes, keep
+Without a name it measures all parts, which takes over an hour. The parts browser, changes
 and lookup need Chromium, and users needs Caddy.
 """
 
@@ -19,7 +19,6 @@ from benchmarks import (
     engine,
     inference,
     inquiry,
-    keeping,
     large_inputs,
     lookup,
     methods,
@@ -46,7 +45,6 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "sizing": sizing.figures,
     "browser": browser.figures,
     "changes": changes.figures,
-    "keep": keeping.figures,
     "lookup": lookup.figures,
 }
 IN_ROUNDS: Mapping[str, Callable[[release.Effort], Iterable[Figure]]] = {

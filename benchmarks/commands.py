@@ -39,7 +39,6 @@ def figures() -> Iterator[Figure]:
         file = Path(folder) / "design.yaml"
         for verb, what, design in (
             ("report", "38 workloads", few),
-            ("report", "20 distinct workloads", estates.distinct(20)),
             ("report", "200 distinct workloads", estates.distinct(200)),
             ("propose", "300 VMs", random_estate(1, 300, "far-site")),
         ):

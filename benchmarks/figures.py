@@ -12,7 +12,7 @@ from benchmarks import machine
 
 FILE = Path(__file__).resolve().parent.parent / "docs" / "figures.md"
 _HEAD = "| what | figure | target | measured | part |"
-BASELINE = "eab454c5"
+BASELINE = "aeaecbb3"
 """The previous release. The part `release` prints the ratios to it; they are not on the page."""
 _METHOD = """\
 `.venv/bin/python -m benchmarks PART` measures the rows of one part again; the head of each file \
@@ -40,7 +40,7 @@ SECTIONS = (
         "In the browser",
         "Medians in Chromium. A *bare* page is Streamlit alone, with as many widgets and a "
         "finished picture.",
-        ("changes", "keep"),
+        ("changes",),
     ),
     Section(
         "One server for a team",

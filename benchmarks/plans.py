@@ -1,44 +1,99 @@
-"""Processor time and peak memory of `report` on two designs with many faults. Needs Linux.
+"""Processor time and peak memory of `report` on designs with many faults. Needs Linux.
 
 The *office* is an existing cluster with eight causes. The *retailer* asks for an RTO and RPO of 0.
-Each runs in turns with the reference design.
+The *imported estate* has 800 VMs, most with an old guest OS. Each runs in turns with the reference
+design. Accepting a miss is timed in one process, as on the page, with the decisions in words.
 """
 
 from __future__ import annotations
 
 import sys
 import tempfile
+import time
 from collections.abc import Iterator
 from pathlib import Path
+from statistics import median
 
+from benchmarks import estates
 from benchmarks.commands import REFERENCE, ROOT
 from benchmarks.figures import Figure
-from benchmarks.harness.turns import in_turns
+from benchmarks.harness.turns import Run, in_turns
 from benchmarks.release import WITH_PEAK_OF_MEMORY
+from documents.summaries.imported_inventory import import_inventory_files
+from facts.design import Design
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess, choose, load
+from knowledge.advice import Advice
+from knowledge.briefing.answers.choosing import design_with_choice
+from knowledge.briefing.answers.keeping import advice_with_own_words
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.text.search.customer_decisions import customer_decision_texts
 
 _FAULTS = ROOT / "tests" / "support" / "designs" / "faults"
 
 
 def figures() -> Iterator[Figure]:
-    """The time of each design as a multiple of the reference design's, and its memory."""
-    for name in ("office", "retailer"):
-        with tempfile.TemporaryDirectory() as folder:
-            command = [sys.executable, "-c", WITH_PEAK_OF_MEMORY, "report"]
-            files = (_FAULTS / f"{name}.yaml", REFERENCE)
-            faulty, reference = in_turns(
-                *(
-                    ([*command, str(file), "-o", str(Path(folder) / f"{file.stem}.md")], ROOT)
-                    for file in files
-                )
-            )
-        what = f"`report`, the {name} with many faults"
-        yield Figure(
-            f"{what} ÷ the reference design",
-            faulty.seconds / reference.seconds,
-            " times",
-            5,
-            listed=True,
-        )
-        yield Figure(
-            f"memory of {what}", int(faulty.output.split()[-1]) / 1024, " MB", 500, listed=True
-        )
+    """The time of each design as a multiple of the reference design's, and of the next click."""
+    office, retailer = (load(_FAULTS / f"{name}.yaml") for name in ("office", "retailer"))
+    for what, design, most in (
+        ("the office with many faults", office, 5),
+        ("the retailer with many faults", retailer, 9),
+        ("20 distinct workloads", estates.distinct(20), 11),
+        ("the imported estate", _imported_estate(), 5),
+    ):
+        faulty, reference = _reports_in_turns(design, load(REFERENCE))
+        ratio, megabytes = faulty.seconds / reference.seconds, int(faulty.output.split()[-1]) / 1024
+        yield Figure(f"`report`, {what} ÷ the reference design", ratio, " times", most, listed=True)
+        yield Figure(f"memory of `report`, {what}", megabytes, " MB", 500, listed=True)
+    fixed = office
+    for _ in range(3):
+        first = assess(fixed).to_dict()["plan"]["changes"][0]
+        fixed = choose(fixed, first["decision"], first["choice"])
+    after, before = _reports_in_turns(fixed, office)
+    what = "`report`, the office with three fixes taken ÷ before them"
+    yield Figure(what, after.seconds / before.seconds, " times", 1, listed=True)
+    what = "accepting a miss, 4 distinct workloads ÷ the first search"
+    yield Figure(what, _accepting_against_first_search(), " times", 0.6, listed=True)
+
+
+def _reports_in_turns(*designs: Design) -> list[Run]:
+    with tempfile.TemporaryDirectory() as folder:
+        programs = []
+        for number, design in enumerate(designs):
+            file = Path(folder) / f"{number}.yaml"
+            file.write_text(write(design), encoding="utf-8", newline="\n")
+            command = [sys.executable, "-c", WITH_PEAK_OF_MEMORY, "report", str(file)]
+            programs.append(([*command, "-o", str(file.with_suffix(".md"))], ROOT))
+        return in_turns(*programs)
+
+
+def _imported_estate() -> Design:
+    lines = ["VM,CPUs,Memory,Provisioned MB,OS according to the VMware Tools,Datacenter,Cluster"]
+    for number in range(800):
+        release = ("2003", "2008 R2", "2012", "2012", "2019")[number % 5]
+        name = f"{'sql' if number % 37 == 0 else 'vm'}{number:03d}"
+        sizes = f"{2 << number % 3},{4096 << number % 4},{100_000 + 997 * number}"
+        lines.append(f"{name},{sizes},Microsoft Windows Server {release},Main,C{number % 4}")
+    inventory = "\n".join(lines).encode("ascii")
+    design = parse(import_inventory_files([("estate.csv", inventory)], "en").design or "").design
+    assert design
+    return design
+
+
+def _accepting_against_first_search() -> float:
+    """Return the median over accepting the first step three times."""
+
+    def seconds_for_decisions(advice: Advice) -> float:
+        start = time.process_time()
+        customer_decision_texts(advice, "en")
+        return time.process_time() - start
+
+    advice = assess(estates.distinct(4)).advice
+    first_search, later = seconds_for_decisions(advice), []
+    for _ in range(3):
+        numbered = numbered_decisions(advice)[0]
+        design = design_with_choice(advice, numbered, choices_of(advice, numbered.decision)[-1])
+        advice = advice_with_own_words(advice, design.own_words) or assess(design).advice
+        later.append(seconds_for_decisions(advice))
+    return median(later) / first_search

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from facts.question_bank import Value
 from facts.sections.own_words import id_from_topic_and_facts
@@ -147,6 +148,18 @@ class Choice:
         )
 
 
+class LaterSearch(NamedTuple):
+    """What it takes to search a cause on request: the cause as it remains after some steps."""
+
+    earlier_steps: tuple[Refused | Missed, ...]
+    cause: Refused | Missed
+
+    @classmethod
+    def after(cls, earlier: Iterable[Refused | Missed], cause: Refused | Missed) -> LaterSearch:
+        """Return the search for a cause that follows some decisions of the plan."""
+        return cls(tuple(fault for fault in earlier if fault.has_recommended_fix), cause)
+
+
 @dataclass(frozen=True, kw_only=True)
 class Fault(Decision):
     """One cause of refusals or misses.
@@ -160,6 +173,7 @@ class Fault(Decision):
     """The other faults that its recommended fix removes, and that its id does not cover."""
     fixes: tuple[Choice, ...] | None = field(default=None, compare=False, repr=False)
     raised_in: Advice | None = field(default=None, compare=False, repr=False)
+    later_search: LaterSearch | None = field(default=None, compare=False, repr=False)
 
     @property
     def rows(self) -> list[Row]:

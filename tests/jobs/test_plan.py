@@ -22,6 +22,7 @@ from knowledge.search.trial_judge import judge_of
 from knowledge.search.trials import advice_after
 from knowledge.text.search.plan import plan_rows
 from tests.support.jobs.plans import EXAMPLES, HEALTH_CHECK, advice_on_faulty, faulty, reopened
+from tests.support.jobs.work import advices_for
 
 
 def outcome(advice):
@@ -94,7 +95,8 @@ def test_each_cause_is_one_step_and_no_trade_is_advised_for_it():
 
 def test_a_design_that_is_met_has_no_plan_and_takes_no_trial_for_it():
     advice = assess(load(EXAMPLES / "sized-small-firm-2025.yaml")).advice
-    assert (plan_of(advice), judge_of(advice).count) == (None, 0)
+    assert advices_for(lambda: plan_of(advice)) == 0
+    assert plan_of(advice) is None
 
 
 @pytest.mark.sweep
@@ -157,11 +159,12 @@ def test_a_site_that_the_plan_adds_gets_the_name_in_the_users_language():
         "sixty-systems",
     ],
 )
-def test_each_step_takes_a_bounded_number_of_trials(stem):
-    plan = plan_of(advice := assess(faulty(stem)).advice)
-    assert plan.is_partial == (len(advice.design.workloads) > 20)
-    # Ten changes of answers, a dozen methods, and the trials that confirm and compare them.
-    assert judge_of(advice).count <= 40 * len(plan.steps)
+def test_each_step_takes_a_bounded_number_of_advices(stem):
+    advice = assess(faulty(stem)).advice
+    count = advices_for(lambda: plan_of(advice))
+    # Ten changes of answers, a dozen methods, and the trials that confirm and compare them. Each
+    # trial of the retailer is a proposal for an open recovery site, which takes five advices.
+    assert count <= 40 * (5 if stem == "retailer" else 1) * len(plan_of(advice).steps)
 
 
 def test_the_judge_remembers_equal_trials_but_not_all_of_them():

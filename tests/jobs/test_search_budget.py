@@ -1,4 +1,4 @@
-"""A document searches the gravest decisions; the others are searched when the user asks."""
+"""One budget at every size: the gravest causes are searched, and the others wait their turn."""
 
 import pytest
 
@@ -6,9 +6,13 @@ from benchmarks.estates import distinct
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.replies import numbered_decisions
-from knowledge.briefing.plan import steps
+from knowledge.briefing.choices.needed_steps import problems_of
+from knowledge.briefing.plan import budget
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.search.cures import cure_for_row
-from tests.support.outputs.rationale import recommended_changes
+from tests.support.jobs.plans import with_small_systems
+from tests.support.jobs.work import advices_for
+from tests.support.outputs.rationale import recommended_changes, tables
 from tests.support.screens.screen_driver import design_of, opened, take
 
 SITE = """
@@ -32,8 +36,7 @@ TWO_REFUSALS = parse(
 
 @pytest.fixture
 def spent(monkeypatch):
-    monkeypatch.setattr(steps, "BUDGET", 0)
-    monkeypatch.setattr(steps, "MAX_WHOLE_WORKLOADS", 1)
+    monkeypatch.setattr(budget, "BUDGET", 0)
 
 
 def refusals(design):
@@ -76,13 +79,113 @@ def test_earlier_searches_do_not_change_the_document(spent):
     assert report(searched) == report(assess(TWO_REFUSALS))
 
 
+def with_causes(kinds, systems=0):
+    """An existing cluster that lacks memory, with one further cause for each of some kinds."""
+    causes = {
+        "mail": "{name: Mail, product: exchange, deployment: standalone,"
+        " wishes: {second_copy: hyper-v-replica}",
+        "orders": "{name: Orders, product: sql-server, deployment: fci, instances: 2,"
+        " guest_storage: {iscsi: no, vhd-set: no, shared-vhdx: no, smb3: no, s2d: no,"
+        " virtual-fibre-channel: no}",
+        "old": "{name: Old, product: other, guest_system: 2003",
+        "ledger": "{name: Ledger, product: sql-server, tolerated: {outage: 2 min}",
+        "till": "{name: Till, product: other, stateful: yes, cluster_aware: no,"
+        " tolerated: {outage: 1 min}",
+        "files": "{name: Files, product: file-server, tolerated: {outage: 5 min}",
+    }
+    lines = (
+        f"- {causes[kind]}, site: Main, memory: 32, processors: 2, disk_gb: 100}}" for kind in kinds
+    )
+    site = SITE.replace("host_count: 3,", "host_count: 3, standing: yes, host_memory: 48,")
+    return with_small_systems(parse(site + "\n".join(lines)).design, systems)
+
+
+ALL_KINDS = ("mail", "orders", "old", "ledger", "till", "files")
+
+
 @pytest.mark.sweep
-def test_a_large_design_searches_only_a_few_of_its_many_refusals():
-    found = (own.decision for own in refusals(distinct(22)).values())
-    postponed = [decision.is_postponed for decision in found]
-    assert postponed.count(False) <= 2 < postponed.count(True)
+def test_thirty_systems_with_six_causes_get_a_whole_plan():
+    design = with_causes(ALL_KINDS, systems=30)
+    advice = assess(design).advice
+    assert len(plan_of(advice).decisions) >= 6
+    assert not plan_of(advice).is_partial
+    assert not problems_of(plan_of(advice).after)
 
 
-@pytest.mark.slow
-def test_up_to_twenty_workloads_nothing_waits():
-    assert {own.decision.is_postponed for own in refusals(distinct(20)).values()} == {False}
+@pytest.mark.sweep
+def test_a_shortage_is_mended_although_the_budget_is_spent(spent):
+    plan = plan_of(assess(with_causes(ALL_KINDS)).advice)
+    _, shortage = plan.steps
+    assert {point.question for point in shortage.best_fix.changed_answers} == {"host_memory"}
+    assert plan.is_partial
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("declines", [False, True])
+def test_a_program_finishes_a_partial_plan(spent, declines):
+    design = with_causes(("mail", "old", "ledger", "till"))
+    for _ in range(10):
+        if (plan := assess(design).to_dict()["plan"]) is None:
+            break
+        first = next(change for change in plan["changes"] if change["choice"])
+        design = choose(design, first["decision"], "accept" if declines else first["choice"])
+    assert plan is None
+    assert bool(problems_of(assess(design).advice)) == declines
+
+
+@pytest.mark.sweep
+def test_apply_all_brings_the_next_fixes(spent):
+    at = opened("en", TWO_REFUSALS, "overview", answers=False)
+    for left in ({"Few"}, set()):
+        take(at, "cure-apply")
+        assert {own.name for own in assess(design_of(at)).assessment.blueprint.obstacles} == left
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_only_page_one_folds_the_postponed_causes(spent, language):
+    result = assess(with_causes(ALL_KINDS))
+    postponed = [own for own in numbered_decisions(result.advice) if own.decision.is_postponed]
+    folded = [
+        own for own in postponed if set(own.decision.workloads).isdisjoint({"Mail", "Orders"})
+    ]
+    assert 1 < len(folded) < len(postponed)
+    changes = {own["decision"]: own for own in result.to_dict(language)["plan"]["changes"]}
+    assert all(changes[own.id]["problem"] and not changes[own.id]["choice"] for own in postponed)
+    page_one, *later = (table for table in tables(report(result, language)) if table[0][0] == "No.")
+    numbers = [row[0] for row in page_one[1:]]
+    assert f"{folded[0].number}–{folded[-1].number}" in numbers
+    assert len(numbers) == len(changes) - len(folded) + 1
+    assert [row[0] for row in later[0][1:]] == [str(own.number) for own in folded]
+    told = " ".join(row[1] for row in page_one)
+    assert "Mail" in told
+    assert "Orders" in told
+
+
+@pytest.mark.sweep
+def test_a_postponed_cause_is_searched_as_it_remains_after_the_plan(spent):
+    design = with_causes(("old", "mail", "till"))
+    (till,) = (
+        own
+        for own in numbered_decisions(assess(design).advice)
+        if own.decision.is_postponed and own.decision.workloads == ("Till",)
+    )
+    after = assess(choose(design, till.id, "concede"))
+    # Today its VM finds no room at all, so no target could be named without the memory.
+    assert {row.status for row in after.assessment.rows if row.workload == "Till"} == {"met"}
+
+
+@pytest.mark.sweep
+def test_beyond_the_budget_a_requirement_has_the_step_of_the_plan_as_its_cure(spent):
+    result = assess(with_causes(("old", "ledger"))).to_dict()
+    cures = {row["workload"]: row["cure"] for row in result["requirements"] if row["cure"]}
+    assert [change["question"] for change in cures["Old"]["changes"]] == ["guest_system"]
+
+
+@pytest.mark.sweep
+def test_twenty_distinct_workloads_take_a_few_hundred_advices():
+    advice = assess(distinct(20)).advice
+    # The budget allows at most 13 searches, and most take about 20 advices.
+    assert advices_for(lambda: plan_of(advice)) <= 260
+    assert plan_of(advice).is_partial
+    assert plan_of(advice).steps

@@ -34,8 +34,7 @@ from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
 from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
-from knowledge.briefing.plan.earlier_ids import decision_behind_id
-from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.plan.planning import decision_for_unlisted_id, plan_of
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.provisos import Proviso
@@ -94,8 +93,7 @@ def _unlisted_option(
 
 def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | None:
     """Return a decision that is listed in parts, or within the decision on a miss."""
-    plan = plan_of(advice)
-    regrouped = decision_behind_id(advice, decision_id, plan.decisions if plan else ())
+    regrouped = decision_for_unlisted_id(advice, decision_id, plan_of(advice))
     for part in [regrouped] if regrouped else decisions_besides_misses(advice):
         whole = next((own for own in part.wholes if own.id == decision_id), part)
         if decision_id in (part.id, whole.id):

@@ -11,8 +11,8 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.concessions import fewer_recovered_systems, looser_limits
 from knowledge.briefing.choices.fix_order import best_fix_first, is_known_to_cost_less
 from knowledge.briefing.choices.joined_cures import (
-    MAX_GROUPS_SEARCHED,
     joined_cures,
+    max_groups_searched,
     row_groups_to_cure,
 )
 from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
@@ -42,6 +42,9 @@ def offered_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, .
     """Return up to two fixes, the best first. Unless the plan has found them, this takes trials."""
     if decision.fixes is not None:
         return decision.fixes
+    if later := decision.later_search:
+        fixes = offered_fixes(later.cause.raised_in or advice, later.cause)
+        return tuple(replace(fix, earlier_steps=later.earlier_steps) for fix in fixes)
     find = partial(_best_two_fixes, advice, decision)
     return cached_across_keeping(advice, f"fixes of {decision.id}", find)
 
@@ -131,7 +134,7 @@ def _second_options(
 def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
     """Yield a fix for each of the best cures of the first rows that have any."""
     groups = row_groups_to_cure(advice, decision)
-    for place, rows in enumerate(groups[:MAX_GROUPS_SEARCHED]):
+    for place, rows in enumerate(groups[: max_groups_searched(advice)]):
         cures = cures_for_row(advice, rows[0])
         sound = [own for own in cures if not own.presumes]
         for cure in [own for own in sound if not own.is_concession][:_MAX_CURES] or sound[:1]:
@@ -145,7 +148,7 @@ def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Ch
 def _rival_fixes(advice: Advice, decision: Missed) -> Iterator[Choice]:
     """Yield other changes of the sites that settle a miss. A larger change may cost less."""
     groups = row_groups_to_cure(advice, decision)
-    for cure in rival_cures(advice, [rows[0] for rows in groups[:MAX_GROUPS_SEARCHED]]):
+    for cure in rival_cures(advice, [rows[0] for rows in groups[: max_groups_searched(advice)]]):
         fix = Choice("", remedies=(Remedy(tuple(chain.from_iterable(groups)), cure),))
         if works_as_it_is(advice, decision, fix):
             yield fix

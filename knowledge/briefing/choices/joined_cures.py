@@ -18,8 +18,15 @@ from knowledge.search.cures import (
 from knowledge.search.shared_causes import extend_cure_to_same_cause, strictest_change_per_answer
 from knowledge.search.taking_cures import rows_still_missed
 
-MAX_GROUPS_SEARCHED = 8
-"""The most unlike systems of one cause that get a search of their own. The rest is a later step."""
+_MAX_GROUPS, _VERY_MANY_SYSTEMS = 8, 100
+
+
+def max_groups_searched(advice: Advice) -> int:
+    """Return how many unlike systems of one cause get a search. The rest is a later step.
+
+    With very many systems, the first fix would take minutes if each of them had its own search.
+    """
+    return 1 if len(advice.design.workloads) > _VERY_MANY_SYSTEMS else _MAX_GROUPS
 
 
 def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple[Row, ...]]:
@@ -42,9 +49,9 @@ def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple
 def joined_cures(advice: Advice, first: Remedy, others: Iterable[tuple[Row, ...]]) -> Choice:
     """Return the fix that begins with one cure, and adds one for all rows that it leaves missed."""
     steps: tuple[Remedy, ...] = (_spelled_out(advice, first),)
-    waiting = list(others)
+    waiting = list(others) if max_groups_searched(advice) > 1 else []
     so_far = advice_after_remedies(advice, steps) if waiting else advice
-    for _ in range(MAX_GROUPS_SEARCHED):
+    for _ in range(max_groups_searched(advice) - 1):
         waiting = [rows for group in waiting if (rows := rows_still_missed(so_far, group))]
         if not waiting:
             break

@@ -9,7 +9,7 @@ from itertools import chain, islice
 from facts.releases import WINDOWS_SERVER
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.briefing.choices.declared_changes import declared_changes, sites_of
-from knowledge.briefing.choices.joined_cures import MAX_GROUPS_SEARCHED, row_groups_to_cure
+from knowledge.briefing.choices.joined_cures import max_groups_searched, row_groups_to_cure
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
 from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
@@ -97,7 +97,7 @@ def _unblocked_clusters(advice: Advice, decision: Refused | Missed) -> Iterator[
 def _second_standalone_hosts(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
     """Yield a second host without a cluster, unless the search for cures has had its turn."""
     sites = _single_hosts_to_leave(advice, decision)
-    groups = row_groups_to_cure(advice, decision)[:MAX_GROUPS_SEARCHED] if sites else []
+    groups = row_groups_to_cure(advice, decision)[: max_groups_searched(advice)] if sites else []
     if not any(cure_for_row(advice, rows[0]) for rows in groups):
         yield tuple(
             change

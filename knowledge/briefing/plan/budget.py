@@ -8,6 +8,8 @@ of 30 systems gets eight searches, and one of 5 systems more than it will need.
 
 from __future__ import annotations
 
+import sys
+
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.plan.causes import is_shortage_of_site_or_link
@@ -32,8 +34,8 @@ def cost_of_one_search(advice: Advice) -> int:
 class Budget:
     """The work that is ``left`` for the plan of one design."""
 
-    def __init__(self, advice: Advice) -> None:
-        self.left = BUDGET
+    def __init__(self, advice: Advice, *, is_unlimited: bool = False) -> None:
+        self.left = sys.maxsize if is_unlimited else BUDGET
         self._one_search = cost_of_one_search(advice)
         self._shortages = 0
         self._paid: list[tuple[str, int]] = []

@@ -15,9 +15,9 @@ from hashlib import sha256
 from itertools import chain, islice
 from operator import getitem, or_
 
-from facts.sections.own_words import topic_of_id
+from facts.sections.own_words import id_from_topic_and_facts, topic_of_id
 from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import CURED_TOPICS, Missed, Refused, Remedy
+from knowledge.briefing.decision_kinds import CURED_TOPICS, LaterSearch, Missed, Refused, Remedy
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.causes import (
     causes_of,
@@ -87,7 +87,9 @@ def decision_behind_id(
 
     if topic == "missed":
         found = search((), facts_by_row)
-        return missed_decision(advice, _remedies_for(groups, found)) if found else None
+        if found:
+            return missed_decision(advice, _remedies_for(groups, found))
+        return _miss_raised_after_steps(advice, decision_id, listed)
     for refusal in refusals:
         for facts in _facts_in_earlier_ids(advice, refusal):
             if (found := search(facts, facts_by_row)) is not None:
@@ -99,10 +101,26 @@ def decision_behind_id(
     return None
 
 
+def _miss_raised_after_steps(
+    advice: Advice, decision_id: str, listed: Sequence[Refused | Missed]
+) -> Missed | None:
+    """Return the miss whose id has the figures that remain after some steps of the plan."""
+    for place, state in enumerate(fault.raised_in for fault in listed):
+        is_new = state and not (place and state is listed[place - 1].raised_in)
+        causes = causes_of(state) if state and is_new else []
+        groups = [remedy.rows for cause in causes for remedy in cause.remedies]
+        for rows in _rows_of_likely_decisions(advice, (), causes):
+            if id_from_topic_and_facts("missed", map(facts_of_missed_row, rows)) == decision_id:
+                decision = missed_decision(advice, _remedies_for(groups, rows))
+                decision = replace(decision, raised_in=state)
+                return replace(decision, later_search=LaterSearch.after(listed[:place], decision))
+    return None
+
+
 def _rows_of_likely_decisions(
     advice: Advice, listed: Sequence[Refused | Missed], causes: Sequence[Refused | Missed]
 ) -> Iterator[list[Row]]:
-    """Yield today's groups of rows, and those into which 1.9 joined the causes that it postponed."""
+    """Yield today's groups of rows, and those into which 1.9 joined postponed causes."""
     groups = [fault.rows for fault in (*listed, *causes)]
     for faults in (listed, causes):
         alike = group_by_key((missed_requirements_key(fault), fault) for fault in faults)

@@ -13,9 +13,16 @@ from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
     problems_covered,
     problems_of,
-    problems_raised,
 )
-from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Choice, Missed, Refused
+from knowledge.briefing.decision_kinds import (
+    ACCEPT,
+    CURED_TOPICS,
+    Choice,
+    LaterSearch,
+    Missed,
+    Refused,
+)
+from knowledge.briefing.plan.budget import Budget
 from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
 from knowledge.briefing.plan.model import Plan
@@ -29,6 +36,7 @@ from knowledge.search.lasting_results import cached_across_keeping, cached_until
 from knowledge.search.proposals.decided.holding import decided_answers
 from knowledge.search.proposals.variants import stated_design
 
+_MAX_WORKLOADS_PLANNED_WHOLE_BY_1_9 = 20
 _FIRST_SEARCH = "search without accepted misses"
 
 
@@ -45,15 +53,9 @@ def plan_with_accepted_misses(advice: Advice) -> Plan | None:
     )
 
 
-def causes_raised_by_withdrawal(advice: Advice, before: Advice) -> list[Refused | Missed]:
+def causes_raised_by_withdrawal(advice: Advice, before: Advice) -> Sequence[Refused | Missed]:
     """Return the causes of the design ``before`` a fix. Only those that it removed are planned."""
-    remaining = [
-        cause
-        for cause in causes_of(before)
-        if problems_raised(before, cause) <= problems_of(advice)
-    ]
-    plan = _plan_from(StepSearch(before, accepted=remaining).run())
-    return [*plan.decisions, *remaining]
+    return _plan_from(StepSearch(before, postponed=problems_of(advice)).run()).decisions
 
 
 def known_fixes_of(advice: Advice) -> list[Choice]:
@@ -78,7 +80,7 @@ def _find_plan(advice: Advice) -> Plan:
     plan, looked_up = _plan_beside(advice, accepted_ids, ()), dict[str, Refused | Missed | None]()
     # Leaving rows alone may regroup the others, so that a further id no longer matches.
     while unmatched := accepted_ids.difference(looked_up, (own.id for own in plan.accepted)):
-        found = {key: decision_behind_id(advice, key, plan.decisions) for key in sorted(unmatched)}
+        found = {key: decision_for_unlisted_id(advice, key, plan) for key in sorted(unmatched)}
         looked_up |= found
         if any(found.values()):
             plan = _plan_beside(advice, accepted_ids, filter(None, looked_up.values()))
@@ -87,6 +89,26 @@ def _find_plan(advice: Advice) -> Plan:
     return replace(
         plan, ids_by_earlier_id={key: _ids_standing_for(advice, key, plan) for key in earlier}
     )
+
+
+def decision_for_unlisted_id(
+    advice: Advice, decision_id: str, plan: Plan | None
+) -> Refused | Missed | None:
+    """Return the faults for which an earlier release or an earlier plan gave out an id."""
+    found = decision_behind_id(advice, decision_id, plan.decisions if plan else ())
+    if found or not (plan and plan.is_partial and topic_of_id(decision_id) in CURED_TOPICS):
+        return found
+    if len(advice.design.workloads) > _MAX_WORKLOADS_PLANNED_WHOLE_BY_1_9:
+        return None
+    whole = cached_until_accepting(advice, "whole plan", lambda: _whole_plan(advice))
+    faults = (*whole.decisions, *whole.accepted)
+    return next((fault for fault in faults if fault.id == decision_id), None)
+
+
+def _whole_plan(advice: Advice) -> Plan:
+    accepted_ids = ids_of_accepted_misses(advice.design.own_words)
+    budget = Budget(advice, is_unlimited=True)
+    return _plan_from(StepSearch(advice, accepted_ids=accepted_ids, budget=budget).run())
 
 
 def _stored_ids_without_a_fix(advice: Advice) -> set[str]:
@@ -152,7 +174,10 @@ def _plan_from(search: StepSearch) -> Plan:
             before, state = state, advice_after_fixes(state, [fix]) or state
             fix = replace(fix, tried=replace(fix.trial, before=before, after=state))
             cause = replace(found, fixes=(fix, *(found.fixes or ())[1:]))
-        if fix or not found.has_recommended_fix:
+        if found.is_postponed:
+            later = LaterSearch.after(decisions, found)
+            decisions.append(replace(faults.take(found), later_search=later))
+        elif fix or not found.has_recommended_fix:
             decisions.append(_following(advice, faults.take(cause), decisions))
     kept = tuple(_following(advice, own, decisions) for own in search.accepted)
     return Plan(

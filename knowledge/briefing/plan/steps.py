@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence, Set
 from dataclasses import replace
 from typing import Self
 
@@ -37,6 +37,7 @@ class StepSearch:
 
     It leaves alone the misses that are ``accepted``, and those that turn out to have one of the
     ``accepted_ids``. Fixes that are ``known`` from another search are tried before any other.
+    A cause that only has ``postponed`` problems is listed without a search.
     """
 
     def __init__(
@@ -46,13 +47,15 @@ class StepSearch:
         accepted_ids: Collection[str] = (),
         accepted: Iterable[Refused | Missed] = (),
         known: KnownFixes | None = None,
+        postponed: Set[Hashable] = frozenset(),
+        budget: Budget | None = None,
     ) -> None:
         self.start = self.state = advice
         self.found: list[Refused | Missed] = []
         self.accepted: list[Refused | Missed] = []
         self.fixes_by_problems: dict[Hashable, Refused | Missed] = {}
-        self.budget = Budget(advice)
-        self._accepted_ids, self._known = accepted_ids, known or {}
+        self.budget = budget or Budget(advice)
+        self._accepted_ids, self._known, self._postponed = accepted_ids, known or {}, postponed
         self._faults = OpenFaults(advice)
         self._left_alone: set[Hashable] = set()
         self._settled: set[Hashable] = set()
@@ -73,7 +76,7 @@ class StepSearch:
             else:
                 waiting |= self._problems_of(cause)
         # No target is relaxed while a fix that is still to be searched may reach it.
-        if not (self._has_step and causes_of(self.state, without=self._left_alone | waiting)):
+        if not (self._has_step and self._causes_to_search(waiting)):
             self._take_concessions()
         self._list_the_rest()
         return self
@@ -115,10 +118,17 @@ class StepSearch:
 
         Only a shortage may overtake it, since any other fix could differ without the first.
         """
-        causes = causes_of(self.state, without=self._left_alone | waiting)
+        causes = self._causes_to_search(waiting)
         candidates = (*causes[:1], *filter(self.budget.is_free, causes[1:]))
         affordable = next(filter(self._is_affordable, candidates), None)
         return affordable and self._with_fixes(affordable, self.state)
+
+    def _causes_to_search(self, waiting: set[Hashable]) -> list[Refused | Missed]:
+        causes = causes_of(self.state, without=self._left_alone | waiting)
+        return [cause for cause in causes if not self._is_postponed(cause)]
+
+    def _is_postponed(self, cause: Refused | Missed) -> bool:
+        return bool(self._postponed) and problems_raised(self.state, cause) <= self._postponed
 
     def _problems_of(self, cause: Refused | Missed) -> frozenset[Hashable]:
         return problems_covered(self.state, cause)
@@ -132,7 +142,7 @@ class StepSearch:
         if (earlier := self._searched.get(cause.id)) is None:
             self.budget.charge(cause)
             earlier = self._known.get(problems)
-            earlier = earlier if earlier and _is_worth_reusing(earlier, state) else None
+            earlier = earlier if earlier and _is_worth_reusing(earlier, cause, state) else None
         fixes = _fixes_that_still_work(earlier, cause, state) if earlier else None
         if fixes is None:
             fixes = offered_fixes(state, cause)
@@ -204,13 +214,15 @@ def _kind_of_rest(cause: Refused | Missed) -> Hashable:
     return cause.id if cause.fixes or cause.is_postponed else missed_requirements_key(cause)
 
 
-def _is_worth_reusing(known: Refused | Missed, state: Advice) -> bool:
+def _is_worth_reusing(known: Refused | Missed, cause: Refused | Missed, state: Advice) -> bool:
     """Tell whether the fixes of another search may serve where some of its steps are left out."""
     if not known.has_recommended_fix or was_tried_on(known.best_fix, state):
         return True
-    # A size, or one part of a wider fix, may have served only the step that is left out.
+    if is_shortage_of_site_or_link(cause):  # the size has to be for the same load
+        return known.rows_to_cure == cause.rows_to_cure
+    # One part of a wider fix may have served only the step that is left out.
     owners = {point.entity for point in known.best_fix.trial.difference.answers}
-    return len(owners) == 1 and not is_shortage_of_site_or_link(known)
+    return len(owners) == 1
 
 
 def _fixes_that_still_work(

@@ -178,7 +178,7 @@ def test_in_a_large_design_the_text_names_what_taking_the_cure_costs(outage):
     )
     rows = next(groups)
     cure = cure_for_row(before, rows[0])
-    assert cure.changes_no_workload
+    assert all(point.entity != "workload" for point, _ in cure.changes)
     told = [loss.was.name for loss in protection_lost_by_cure(before, rows[0], cure)]
     taken = lost_protection(before, advice_after_cure(before, rows, cure, "New"))
     assert told == [loss.was.name for loss in taken]

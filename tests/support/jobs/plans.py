@@ -1,7 +1,9 @@
 """Designs with faults, and applying their plans as a user does."""
 
+from dataclasses import replace
 from functools import lru_cache
 
+from facts.design import Entity
 from facts.design_file import parse, write
 from hyperv_ha_advisor import assess
 from knowledge.briefing.answers.choosing import design_with_plan
@@ -34,3 +36,13 @@ def reopened(design):
 def after_plan(design):
     """The result of the file that is saved after Apply all."""
     return reopened(design_with_plan(assess(design).advice))
+
+
+def with_small_systems(design, total):
+    """The design with unrelated systems of one small VM each, up to a number of systems."""
+    answers = {"site": design.workloads[0].answers["site"], "product": "other", "memory": 1}
+    answers |= {"processors": 1, "disk_gb": 25}
+    answers |= dict.fromkeys(("survive.host", "survive.site", "survive.maintenance"), "no")
+    numbers = range(len(design.workloads), total)
+    more = (Entity(f"Small {number}", answers) for number in numbers)
+    return replace(design, workloads=(*design.workloads, *more))

@@ -1,0 +1,126 @@
+"""Typing, accepting a miss and taking a fix repeat no search, and give what a saved file gives."""
+
+from dataclasses import replace
+
+import pytest
+
+from benchmarks.estates import distinct
+from documents.report import report
+from facts.title_block import TITLE_BLOCK
+from hyperv_ha_advisor import assess, choose
+from knowledge.briefing.answers.choosing import (
+    design_with_choice,
+    design_with_plan,
+    effect_of_choice,
+)
+from knowledge.briefing.answers.keeping import advice_with_own_words, advice_with_title_block
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.search.proposals.variants import proposal_of, stated_design
+from tests.support.jobs.plans import HEALTH_CHECK, faulty, reopened
+from tests.support.jobs.work import advices_for
+from tests.support.screens.screen_driver import opened
+
+
+def read_in_full(design):
+    """The advice on a design, and the number of advices that its rationale has taken."""
+    advice = assess(design).advice
+    return advice, advices_for(lambda: report(advice, "en"))
+
+
+def titled(design):
+    titles = {question: f"New {question}" for question in TITLE_BLOCK}
+    return replace(design, answers={**design.answers, **titles})
+
+
+def with_remark(advice, remark):
+    first = numbered_decisions(advice)[0]
+    words = first.words_with_reply(advice.design.own_words, replace(first.reply, remark=remark))
+    return advice_with_own_words(advice, words)
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("stem", [HEALTH_CHECK, "no-second-site", "near-sites"])
+def test_titles_and_remarks_start_no_search(stem):
+    advice, _ = read_in_full(faulty(stem))
+    edits = (
+        lambda earlier: advice_with_title_block(earlier, titled(stated_design(earlier))),
+        lambda earlier: with_remark(earlier, "Ask finance"),
+        lambda earlier: with_remark(earlier, ""),
+    )
+    for edit in edits:
+        advice = edit(advice)
+        assert advices_for(lambda: report(advice, "en")) == 0  # noqa: B023
+    assert report(advice, "en") == report(reopened(stated_design(advice)).advice, "en")
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("stem", ["no-second-site", "files-without-loss"])
+def test_what_is_taken_after_typing_a_title_keeps_the_title(stem):
+    advice, _ = read_in_full(faulty(stem))
+    design = titled(stated_design(advice))
+    heir = advice_with_title_block(advice, design)
+    assert design_with_plan(heir) == design_with_plan(assess(design).advice)
+    assert proposal_of(heir).choose(1).given.answers == design.answers
+
+
+def test_another_answer_is_no_title():
+    advice = assess(faulty(HEALTH_CHECK)).advice
+    changed = faulty(HEALTH_CHECK, ("replica_mbps: 10", "replica_mbps: 500"))
+    assert advice_with_title_block(advice, titled(changed)) is None
+
+
+@pytest.mark.sweep
+def test_the_page_keeps_its_plan_when_the_customer_is_named():
+    at = opened("en", faulty(HEALTH_CHECK), "documents", answers=False, parts=["cover"])
+    plan = plan_of(at.session_state["advice"])
+    (field,) = (field for field in at.text_input if "customer" in field.key)
+    field.set_value("Contoso").run()
+    assert at.session_state["advice"].design.answers["customer"] == "Contoso"
+    assert plan_of(at.session_state["advice"]) is plan
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("source", "places"),
+    [
+        ("factory", [0, -1]),
+        (HEALTH_CHECK, [2, 0]),
+        pytest.param(4, [0, 0], marks=pytest.mark.slow),
+        pytest.param("office", [2, 0, -1], marks=pytest.mark.slow),
+    ],
+)
+def test_accepting_a_miss_starts_from_the_known_fixes(source, places):
+    advice = assess(distinct(source) if isinstance(source, int) else faulty(source)).advice
+    first_search = advices_for(lambda: plan_of(advice))
+    for place in places:
+        step = plan_of(advice).steps[place]
+        numbered = next(own for own in numbered_decisions(advice) if own.id == step.id)
+        design = design_with_choice(advice, numbered, choices_of(advice, step)[-1])
+        advice = advice_with_own_words(advice, design.own_words)
+        assert advices_for(lambda: plan_of(advice)) <= 0.6 * first_search  # noqa: B023
+        assert step.id not in {own.id for own in plan_of(advice).decisions}
+    assert report(advice, "en") == report(reopened(design).advice, "en")
+
+
+@pytest.mark.sweep
+def test_taken_fixes_add_no_search_to_the_next_report():
+    design = faulty("factory")
+    advice, at_first = read_in_full(design)
+    for _ in range(3):
+        design = choose(design, plan_of(advice).steps[0].id, "cure")
+        advice = assess(design).advice
+    # Each cause is still searched once. Withdrawing a fix for that takes a proposal, of 3 advices.
+    assert read_in_full(design)[1] <= at_first + 3 * 3
+
+
+@pytest.mark.sweep
+def test_the_effect_of_a_step_does_not_repeat_the_purchases_of_earlier_ones():
+    advice = assess(faulty("factory")).advice
+    memory, *_, relaxing = (
+        [effect_of_choice(advice, own, fix) for fix in choices_of(advice, own.decision)[:-1]]
+        for own in numbered_decisions(advice)[:6]
+    )
+    assert memory[0].added
+    assert not relaxing[1].changes_order
