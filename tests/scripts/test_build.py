@@ -173,6 +173,37 @@ def test_a_step_stops_before_any_change(built, name, script, path, value, messag
     assert reply.changes == []
 
 
+@pytest.mark.parametrize("name", ["replica", "standalone"])
+@pytest.mark.parametrize(
+    ("setting", "value"),
+    [
+        ("AllowedAuthenticationType", "CertificateAndKerberos"),
+        ("ReplicationAllowedFromAnyServer", True),
+        ("CertificateThumbprint", "FF00"),
+    ],
+)
+def test_only_a_disabled_replica_server_loses_other_settings(built, name, setting, value):
+    estate = built(name)
+    run = estate.first("Enable-ReplicaServer")
+    path = f"{'C' if name == 'replica' else 'H'}/Receiver"
+    running = changed(run.reply.state, f"{path}/{setting}", value)
+    reply = estate.repeat(run, running)
+    assert f"enabled with a different {setting}" in reply.error
+    assert reply.changes == []
+    reply = estate.repeat(run, changed(running, f"{path}/ReplicationEnabled", False))
+    assert (reply.error, reply.changes) == ("", ["Set-VMReplicationServer"])
+
+
+@pytest.mark.parametrize(("pattern", "stops"), [("*.example.test", True), ("*.other.test", False)])
+def test_a_sender_that_a_wildcard_admits_gets_no_second_entry(built, pattern, stops):
+    estate = built("replica")
+    run = estate.first("Enable-ReplicaServer")
+    entry = {"AllowedPrimaryServer": pattern, "ReplicaStorageLocation": "D:\\Replicas"}
+    reply = estate.repeat(run, changed(run.reply.state, "C/Primaries", {pattern: entry}))
+    assert ("wildcard" in reply.error) == stops
+    assert reply.changes == ([] if stops else ["New-VMReplicationAuthorizationEntry"])
+
+
 @pytest.mark.parametrize(
     ("kind", "answer", "message"),
     [(VMFS, "yes", "foreign data"), (BASIC, "no", "MAY HOLD DATA"), (BASIC, "yes", "")],

@@ -112,8 +112,8 @@ step.replica-firewall.text:
   ja: レプリカを受け入れるすべてのホストで、Windows ファイアウォールの規則を有効にします。
 step.replica-server: {en: Replica server, ja: レプリカ サーバー}
 step.replica-server.text:
-  en: Both sides must be able to receive replicas, so that you can go back after a failover. `PrimaryServers` are the hosts of the other side or, if it is a cluster, its broker. On a cluster, `Storage` is on a shared volume.
-  ja: フェールオーバー後に切り戻せるように、双方を受信側としても設定します。`PrimaryServers` には相手側のホストを、相手側がクラスターの場合はそのブローカーを記入します。このサイトがクラスターの場合、`Storage` には CSV のパスを記入します。
+  en: Both sides must be able to receive replicas, so that you can go back after a failover. `PrimaryServers` are the hosts of the other side or, if it is a cluster, its broker. On a cluster, `Storage` is on a shared volume. If a replica server is enabled with other settings, the script stops and changes nothing.
+  ja: フェールオーバー後に切り戻せるように、双方を受信側としても設定します。`PrimaryServers` には相手側のホストを、相手側がクラスターの場合はそのブローカーを記入します。このサイトがクラスターの場合、`Storage` には CSV のパスを記入します。別の設定でレプリカ サーバーが有効になっている場合は、何も変更せずに停止します。
 step.replication: {en: Replication, ja: レプリケーションの開始}
 step.replication.text:
   en: Tests the connection, then enables replication for the VMs on this host, with the write order kept across their disks. Without further options it asks, and then starts the initial replication over the network.
