@@ -117,6 +117,9 @@ failover:
 failover.none:
   en: "The design has no replica to fail over to. If a backup has survived, recover from it:"
   ja: "本設計には、切り替え先のレプリカがありません。バックアップが残っていれば、次の手順で復旧します。"
+failover.attack:
+  en: "**After ransomware or data corruption, do not fail over**: replication copies the damage. Go to chapter 4."
+  ja: "**ランサムウェア被害やデータ破損の場合は、フェールオーバーしないでください**。破損も複製されています。4 章に進みます。"
 failover.decide:
   en: "Check that the failed side is down, and not just cut off. Get the decision to go ahead: a short outage may cost less than the data loss below."
   ja: "回線だけの障害ではなく、実際に停止していることを確認し、判断者の承認を得ます。短時間で復旧する場合は、下表のデータ損失を避けるため、待つことも検討します。"
@@ -132,6 +135,12 @@ failover.order:
 failover.clients:
   en: "After each stage, point DNS records and connections at the new addresses, and check as a user. At the end, set up backups where the systems now run."
   ja: "起動順ごとに、DNS レコードと接続先を切り替え先のアドレスに変更し、利用できることを確認します。最後に、切り替え先でバックアップを設定します。"
+failover.final:
+  en: "Complete the failover"
+  ja: "フェールオーバーの確定"
+failover.final.when:
+  en: "Wait until **all** stages work."
+  ja: "**すべての**起動順のシステムで動作を確認してから実施します。"
 failover.site:
   en: "If {site} is lost"
   ja: "{site}全体の被災時"
@@ -163,8 +172,8 @@ failback.directory:
   en: "Keep an old domain controller disconnected and reinstall it, whether virtual or physical, in any of these cases: the forest was recovered, its roles were seized, its metadata was removed, or it was off beyond the tombstone lifetime."
   ja: "フォレストの回復、役割の強制移行、メタデータの削除のいずれかを行った場合や、廃棄 (tombstone) の有効期間を超えて停止した場合、該当する旧ドメイン コントローラーは再接続せずに再構築します。物理サーバーも同様です。"
 failback.order:
-  en: "Fail back stage by stage. Keep each old VM off the network until its section connects it. If a VM was neither failed over nor restored, connect and start it in its stage. At the end, change automatic start, DNS and backups back and check replication."
-  ja: "起動順に切り戻します。旧仮想マシンは、該当する節で指示があるまでネットワークに接続しません。切り替えも復元もしなかったものは、その起動順で接続して起動します。最後に、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"
+  en: "Let all systems synchronize first. Then stop the applications and fail back stage by stage, first stage first. Keep each old VM off the network until its section connects it. If a VM was neither failed over nor restored, connect and start it in its stage. At the end, change automatic start, DNS and backups back and check replication."
+  ja: "先に、全システムの同期を済ませます。その後、アプリケーションを停止し、起動順に切り戻します。旧仮想マシンは、該当する節で指示があるまでネットワークに接続しません。切り替えも復元もしなかったものは、その起動順で接続して起動します。最後に、自動起動、DNS、バックアップの設定を戻し、レプリケーションを確認します。"
 step.replica.select:
   en: "On each host at {target}, select the VMs of the current stage and check the list. Leave out any whose original still runs."
   ja: "{target}の各ホストで、該当する起動順の仮想マシンを選択し、一覧を確認します。複製元が稼働中のものは除きます。"
@@ -172,21 +181,26 @@ step.replica.start:
   en: "Start the replicas. Changes since the last replication are lost."
   ja: "レプリカを起動します。最後のレプリケーション以降の変更は失われます。"
 step.replica.check:
-  en: "Check network and data before users return. Only if a VM is unusable, cancel with `Stop-VMFailover '<VM>'`, which discards its changes since the failover. Then use an earlier recovery point, if any, or chapter 4."
-  ja: "利用の再開前に、ネットワークとデータを確認します。使用できない場合に限り、`Stop-VMFailover '<VM>'` で取り消し (切り替え後の変更は破棄)、以前の回復ポイントまたは 4 章の手順で復旧します。"
+  en: "Check network and data before users return. Only if a VM is unusable, cancel with `Stop-VMFailover '<VM>'`, which discards its changes since the failover. Without an earlier recovery point, restore it (chapter 4)."
+  ja: "利用の再開前に、ネットワークとデータを確認します。使用できない場合に限り、`Stop-VMFailover '<VM>'` で取り消します (切り替え後の変更は破棄)。以前の回復ポイントがなければ、4 章の手順で復元します。"
+step.replica.earlier:
+  en: "Only after cancelling, start the VM from an earlier recovery point. All later changes are lost, so check the systems that share its data."
+  ja: "取り消した場合に限り、以前の回復ポイントを選んで起動します。その時点より後の変更は失われるため、データを連携するシステムとの整合性も確認します。"
 step.replica.complete:
-  en: "Make the failover final. This deletes the other recovery points."
-  ja: "フェールオーバーを確定します。他の回復ポイントは削除されます。"
-step.replica.receive: {en: "Run every step once per stage, first setting `$vms` again on each host as in chapter 2, to the failed-over VMs only. At {source}, make the old VMs replicas; their data will be overwritten. If they are gone, set up replication anew from {target} and go to step 3.", ja: "各手順は起動順ごとに繰り返します。その都度、各ホストで 2 章と同様に、切り替え済みの仮想マシンだけを `$vms` に設定し直します。{source}で旧仮想マシンをレプリカに変更します (データは上書き)。旧仮想マシンが残っていない場合は、{target}からのレプリケーションを新規に設定し、手順 3 へ進みます。"}
+  en: "On each host at {target}, set `$vms` to the failed-over VMs and run this. It deletes the other recovery points."
+  ja: "{target}の各ホストで、切り替え済みの仮想マシンを `$vms` に設定して実行します。他の回復ポイントは削除されます。"
+step.replica.receive:
+  en: "Before each step, set `$vms` on each host as in chapter 2, to failed-over VMs only. Do steps 1 and 2 for all stages. At {source}, make the old VMs replicas; their data will be overwritten. If they are gone, set up replication anew from {target} and go to step 3."
+  ja: "各手順の前に、各ホストで 2 章と同様に、切り替え済みの仮想マシンだけを `$vms` に設定します。手順 1 と 2 は、全仮想マシンで先に済ませます。{source}で旧仮想マシンをレプリカに変更します (データは上書き)。旧仮想マシンが残っていない場合は、{target}からのレプリケーションを新規に設定し、手順 3 へ進みます。"
 step.replica.reverse:
   en: "At {target}, replicate back, and wait until `Measure-VMReplication` shows Normal. This can take as long as an initial replication."
   ja: "{target}で逆方向のレプリケーションを開始し、`Measure-VMReplication` が Normal になるまで待ちます。初期レプリケーションと同程度の時間がかかる場合があります。"
 step.replica.prepare:
-  en: "At {target}, shut down the VMs, last stage first, and send the last changes."
-  ja: "{target}で、起動順の逆に仮想マシンを停止し、最後の変更を転送します。"
+  en: "Do steps 3 and 4 stage by stage. At {target}, shut down the VMs and send the last changes."
+  ja: "手順 3 と 4 は、起動順ごとに続けて実施します。{target}で仮想マシンを停止し、最後の変更を転送します。"
 step.replica.return:
-  en: "At {source}, connect their network adapters and start them, first stage first. With the sides and their values swapped, steps 3 and 4 are a planned failover without data loss. Rehearse it every six months, in an agreed outage."
-  ja: "{source}で仮想 NIC を接続し、起動順に起動します。なお、両側の名前と値を入れ替えて手順 3 と 4 を実施すると、データ損失のない計画フェールオーバーになります。6 か月に 1 回、停止時間を合意して訓練します。"
+  en: "At {source}, connect their network adapters and start them. With the sides and their values swapped, steps 3 and 4 are a planned failover without data loss. Rehearse it every six months, in an agreed outage."
+  ja: "{source}で仮想 NIC を接続し、起動します。なお、両側の名前と値を入れ替えて手順 3 と 4 を実施すると、データ損失のない計画フェールオーバーになります。6 か月に 1 回、停止時間を合意して訓練します。"
 step.logs.apply:
   en: "On the SQL Server at {target}, run the copy and restore jobs until every reachable log backup is applied, then disable them. If the primary still answers, back up and apply the tail of its log too (command in chapter 3)."
   ja: "{target}の SQL Server でコピー ジョブと復元ジョブを実行し、入手できるログ バックアップをすべて適用してから、ジョブを無効にします。プライマリに接続できる場合は、ログ末尾もバックアップして適用します (コマンドは 3 章)。"
@@ -228,9 +242,12 @@ step.stretched.back: {en: "Wait until the storage is synchronized, then move vol
 step.azure.start:
   en: "In the Azure portal, open the vault's Replicated items, and choose Failover with the latest recovery point for each VM. Do not cancel a running failover."
   ja: "Azure portal でコンテナーの「レプリケートされたアイテム」を開き、各仮想マシンを最新の時点へフェールオーバーします。実行中は取り消さないでください。"
+step.azure.check:
+  en: "Check the VM, and that the DNS servers of its virtual network answer. Do not commit yet."
+  ja: "仮想マシンの動作と、仮想ネットワークの DNS サーバーの応答を確認します。コミットはまだ行いません。"
 step.azure.commit:
-  en: "Check the VM, and that the DNS servers of its virtual network answer. Then choose Commit. This deletes its recovery points."
-  ja: "仮想マシンの動作と、仮想ネットワークの DNS サーバーの応答を確認してから、「コミット」を選択します。以前の時点には戻せなくなります。"
+  en: "In the Azure portal, choose Commit for each failed-over VM. This deletes its recovery points."
+  ja: "Azure portal で、切り替え済みの各仮想マシンの「コミット」を選択します。以前の時点には戻せなくなります。"
 step.azure.back:
   en: "With the local VM off, choose Planned Failover from Azure, and Complete Failover once it is synchronized. Connect and check the local VM before Commit, which deletes the Azure VM. Then choose Reverse Replicate."
   ja: "オンプレミスの仮想マシンを停止したまま Azure からの計画フェールオーバーを開始し、同期後に完了させます。ネットワークに接続して動作を確認してからコミットし (Azure 側の仮想マシンは削除)、レプリケーションを反転します。"
@@ -315,9 +332,15 @@ backup.unspecified:
 backup.copy:
   en: "off-site backup at {site}"
   ja: "遠隔地の保存先 {site}"
+backup.protected:
+  en: "after an attack, use the offline or immutable copy, kept at ________"
+  ja: "攻撃を受けた場合は、オフラインまたは変更不可のコピー (保管場所 ________) を使用"
+backup.exposed:
+  en: "no offline or immutable copy is specified, so an attack may reach the backups"
+  ja: "オフラインまたは変更不可のコピーは設計上なく、バックアップにも被害が及ぶおそれあり"
 restore.isolate:
-  en: "After data corruption or ransomware, disconnect the affected VMs and pause backup jobs and any replication. Do not fail over: replication copies the damage."
-  ja: "データ破損やランサムウェア被害の場合は、対象の仮想マシンを切り離し、バックアップとレプリケーションを一時停止します。破損も複製されるため、フェールオーバーはしないでください。"
+  en: "After data corruption or ransomware, disconnect the affected VMs and pause backup jobs and any replication. After an attack, also disconnect the backup repository and get incident response help. Restore only to cleaned or reinstalled hosts, with new administrator passwords, and scan the backup first."
+  ja: "データ破損やランサムウェア被害の場合は、対象の仮想マシンを切り離し、バックアップとレプリケーションを一時停止します。攻撃を受けた場合は、バックアップ保存先も切り離し、インシデント対応の専門家に連絡します。復元は、ホストの駆除または再インストール、管理者パスワードの変更、バックアップのマルウェア検査を済ませてから行います。"
 restore.vms:
   en: "In the backup product, choose the last backup from before the damage. Restore it into an isolated network, in the start order of chapter 5, without overwriting the originals."
   ja: "バックアップ製品で、被害前の最新の世代を選択します。元のデータは上書きせず、隔離したネットワークへ 5 章の起動順に復元します。"

@@ -164,6 +164,7 @@ class _Runbook:
             for own in self.controllers
         )
         needed = {
+            "attack": True,
             "decide": True,
             "fence": True,
             "directory": replicated,
@@ -183,6 +184,18 @@ class _Runbook:
             yield writer.step_list(procedure.failover)
             if procedure.page:
                 yield link(self.words("page"), LEARN + procedure.page)
+        yield from self._completion()
+
+    def _completion(self) -> Iterator[str]:
+        steps = dict.fromkeys(
+            text
+            for writer in self.writers
+            for text in writer.step_texts(PROCEDURES[writer.route.procedure].completion)
+        )
+        if steps:
+            yield heading(3, f"2.{len(self.writers) + 1} {self.words('failover.final')}")
+            yield self.words("failover.final.when")
+            yield numbered([*steps])
 
     def _failover_remarks(self) -> Iterator[str]:
         remarks = [
@@ -262,6 +275,7 @@ class _Runbook:
             facts.append(self.words("backup.kept-longer", time=time, names=names))
         if copy := backup.offsite:
             facts.append(self.words("backup.copy", site=escape(copy.place.site) or "________"))
+        facts.append(self.words("backup.protected" if backup.is_isolated else "backup.exposed"))
         return self.context.join_with_strong_separator(facts)
 
     def _power_cut(self) -> Iterator[str]:

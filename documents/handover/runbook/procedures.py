@@ -29,15 +29,20 @@ class Step:
     syntax: str = "powershell"
     selects_vms: bool = False
     is_for_domain_hosts: bool = False
+    needs_earlier_points: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Procedure:
-    """The way to a copy and back. ``page`` is the path of Microsoft's description, if any."""
+    """The way to a copy and back. ``page`` is the path of Microsoft's description, if any.
+
+    ``completion`` ends the way back to other recovery points, so it waits for all systems.
+    """
 
     failover: tuple[Step, ...]
     failback: tuple[Step, ...]
     page: str = ""
+    completion: tuple[Step, ...] = ()
 
 
 _FORCE_QUORUM = (
@@ -60,8 +65,16 @@ BY_KIND: Mapping[str, Procedure] = {
             Step("replica.select", selects_vms=True),
             Step("replica.start", "$vms | Start-VMFailover\n$vms | Start-VM", loses_data=True),
             Step("replica.check", loses_data=True),
-            Step("replica.complete", "$vms | Complete-VMFailover", loses_data=True),
+            Step(
+                "replica.earlier",
+                "Get-VMSnapshot -VMName '<VM>'\n"
+                "$point = Get-VMSnapshot -VMName '<VM>' -Name '<Name>'\n"
+                "Start-VMFailover -VMRecoverySnapshot $point\nStart-VM '<VM>'",
+                loses_data=True,
+                needs_earlier_points=True,
+            ),
         ),
+        completion=(Step("replica.complete", "$vms | Complete-VMFailover", loses_data=True),),
         failback=(
             Step(
                 "replica.receive",
@@ -127,7 +140,8 @@ BY_KIND: Mapping[str, Procedure] = {
         page="windows-server/failover-clustering/recover-failover-cluster-without-quorum",
     ),
     "azure-site-recovery": Procedure(
-        failover=(Step("azure.start", loses_data=True), Step("azure.commit", loses_data=True)),
+        failover=(Step("azure.start", loses_data=True), Step("azure.check")),
+        completion=(Step("azure.commit", loses_data=True),),
         failback=(Step("azure.back", loses_data=True),),
         page="azure/site-recovery/hyper-v-azure-failover-failback-tutorial",
     ),

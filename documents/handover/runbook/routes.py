@@ -94,9 +94,16 @@ class RouteWriter:
 
     def step_list(self, steps: Sequence[Step]) -> str:
         """Return the steps as a numbered list."""
-        in_domain = not self.ends["source"].workgroup
-        needed = (step for step in steps if in_domain or not step.is_for_domain_hosts)
-        return numbered(["\n".join(self._step_lines(step)) for step in needed])
+        return numbered(self.step_texts(steps))
+
+    def step_texts(self, steps: Sequence[Step]) -> list[str]:
+        """Return each step that applies to this route, with its commands."""
+        return ["\n".join(self._step_lines(step)) for step in steps if self._applies(step)]
+
+    def _applies(self, step: Step) -> bool:
+        if step.needs_earlier_points:
+            return any(workload.copy and workload.copy.history_hours for workload in self.workloads)
+        return not (step.is_for_domain_hosts and self.ends["source"].workgroup)
 
     def _step_lines(self, step: Step) -> Iterator[str]:
         places = {end: escape(self._place(end)) for end in self.ends}
