@@ -38,8 +38,8 @@ trial.how.line:
   ja: 2 か所の間のすべての回線を切断
 trial.how.witness: {en: "With all hosts running, disconnect the witness (its disk, share or network) and check the VMs. Reconnect it, and wait until it is online before any host is stopped.", ja: "全ホストの稼働中に、クォーラム監視のディスク、共有、またはネットワークを切断し、仮想マシンの稼働を確認。ホストの停止は、再接続してオンラインに戻るまで禁止"}
 trial.how.switch:
-  en: Unplug one cable of each network in turn. Then switch off one physical switch.
-  ja: ネットワークごとにケーブルを 1 本ずつ抜いて確認した後、物理スイッチ 1 台の電源を切断
+  en: Under load, unplug one cable of each network and of any shared storage in turn, and measure how long I/O of the VMs stops. Then switch off one physical switch.
+  ja: 負荷をかけた状態で、各ネットワークと共有ストレージ (ある場合) のケーブルを 1 本ずつ抜き、仮想マシンの I/O の停止時間を測定。その後、物理スイッチ 1 台の電源を切断
 trial.how.disk:
   en: Remove one disk of the storage. Reinsert it and wait until the repair is complete.
   ja: ストレージのディスクを 1 本抜き、戻した後に修復の完了まで確認

@@ -41,8 +41,8 @@ task.add-shared-volumes:
   ja: LUN の数と構成をストレージ ベンダーに確認し、CSV はノード 1 台につき 1 つ以上とする。各 LUN はベーシック ディスクとして NTFS のパーティションを 1 つ作成し、`Add-ClusterDisk` でクラスターに追加した後、`Add-ClusterSharedVolume` で CSV にする。フォルダー名を変更する場合は、仮想マシンを置く前に行う。システム ドライブのドライブ文字は、全ホストで統一する。
 task.set-path-time-limits:
   name: {en: Set the timeouts of the storage paths, ja: ストレージ経路のタイムアウトの設定}
-  en: Set the timeouts of multipath I/O (`Set-MPIOSetting`), disks and iSCSI initiator to the values of the storage vendor. Then pull a cable under load and measure how long I/O of the VMs stops.
-  ja: マルチパス I/O (`Set-MPIOSetting`)、ディスク、iSCSI イニシエーターのタイムアウトを、ストレージ ベンダーの推奨値に設定する。負荷をかけた状態でケーブルを抜き、仮想マシンの I/O が停止する時間を測定する。
+  en: Set the timeouts of multipath I/O (`Set-MPIOSetting`), disks and iSCSI initiator to the values of the storage vendor. The acceptance tests measure how long I/O of the VMs stops when a path fails.
+  ja: マルチパス I/O (`Set-MPIOSetting`)、ディスク、iSCSI イニシエーターのタイムアウトを、ストレージ ベンダーの推奨値に設定する。経路の障害で仮想マシンの I/O が停止する時間は、障害試験で測定する。
 task.create-s2d-volumes:
   name: {en: Create the volumes of Storage Spaces Direct, ja: S2D のボリュームの作成}
   en: Create the volumes with `New-Volume` and the chosen file system (`CSVFS_ReFS` or `CSVFS_NTFS`); they become CSVs automatically. Create up to 64, a multiple of the number of servers, each within 64 TB, or within 10 TB if backup uses VSS snapshots of the volume. Use the same letter for the system drive on every host.
