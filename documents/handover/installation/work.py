@@ -170,7 +170,7 @@ def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
         job = _job(context, "vm-version", (("vm-version", workload.machine_version),))
         yield job._replace(due=Due.BEFORE_MACHINES)
     if (copy := workload.copy) and copy.certain:
-        if not (copy.is_stretched_cluster and _is_on_campus_cluster(context, workload)):
+        if _needs_setting_up(context, workload, copy):
             yield _second_copy_work(context, workload, copy)
         if workload.is_dfs_member and copy.kind_entry.keeps is Keeps.STANDBY:
             target = context.blueprint.clusters[copy.target].site
@@ -186,8 +186,12 @@ def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
         yield Work(Keeps.OFF_SITE, title, interval, INSTALLATIONS[Keeps.OFF_SITE].due)
 
 
-def _is_on_campus_cluster(context: Context, workload: Workload) -> bool:
-    return context.blueprint.clusters[workload.cluster].is_campus_cluster
+def _needs_setting_up(context: Context, workload: Workload, copy: Copy) -> bool:
+    clusters = context.blueprint.clusters
+    if copy.is_by_application and workload.product == CONTROLLER:
+        # Controllers that all stay at home are no standby for the loss of their site.
+        return clusters[copy.target].site != workload.site
+    return not (copy.is_stretched_cluster and clusters[workload.cluster].is_campus_cluster)
 
 
 def _is_reached_by_dns_switch(workload: Workload, copy: Copy) -> bool:
