@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Collection, Iterable, Sequence
+from textwrap import indent
 from typing import Literal
 from urllib.parse import quote
 
@@ -79,6 +80,14 @@ def heading(level: int, text: str) -> str:
 def bullets(lines: Iterable[str], mark: str = "-") -> str:
     """Return a Markdown list. Each entry must be one line of Markdown already."""
     return "\n".join(f"{mark} {line}" for line in lines)
+
+
+def numbered(steps: Iterable[str]) -> str:
+    """Return a numbered Markdown list whose entries may have several blocks."""
+    return "\n".join(
+        f"{number}. {indent(step, ' ' * len(f'{number}. ')).lstrip()}"
+        for number, step in enumerate(steps, 1)
+    )
 
 
 class Caption(str):

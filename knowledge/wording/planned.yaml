@@ -66,9 +66,8 @@ fact.round_trip.up-to-1: {en: "the round trip between {who} is 1 ms at most", ja
 fact.places.round_trip.up-to-1: {en: "the round trip between the two locations of {who} is 1 ms at most", ja: "{who}の 2 か所の間の往復遅延が 1 ms 以下である"}
 fact.round_trip.up-to-5: {en: "the round trip between {who} is 5 ms at most", ja: "{who}の間の往復遅延が 5 ms 以下である"}
 fact.places.round_trip.up-to-5: {en: "the round trip between the two locations of {who} is 5 ms at most", ja: "{who}の 2 か所の間の往復遅延が 5 ms 以下である"}
-# Page one and the build plan.
+# Page one.
 title: {en: To change, ja: 変更するもの}
-step: {en: Planned change, ja: 計画した変更}
 no-spare: {en: "{mbps} Mbps leaves hardly any bandwidth to spare.", ja: "{mbps} Mbps では、帯域幅にほとんど余裕がない。"}
 stated: {en: "{value} (planned: {planned})", ja: "{value} (変更後: {planned})"}
 not-stated: {en: Not specified, ja: 未指定}

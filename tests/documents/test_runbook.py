@@ -17,6 +17,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.example_advice import AS_OF, advised
+from tests.support.finished_designs import finished
 from tests.support.inputs.filled_sheet import design_advice, read_filled
 from tests.support.random_designs import random_design
 
@@ -47,6 +48,7 @@ def test_every_procedure_leads_there_and_back_and_marks_data_loss(language):
         for text in map(writer.step_list, (procedure.failover, procedure.failback)):
             assert text.startswith("1. ")
             assert unmarked_steps(text, language) == []
+        assert unmarked_steps(writer.step_list(procedure.completion), language) == []
 
 
 def test_each_side_reverses_to_the_other_broker_with_its_own_certificate():
@@ -90,3 +92,38 @@ def test_a_lost_site_is_not_sent_to_a_replica_within_it():
     text = runbook(advised("two-workgroup-hosts-2022"), "en")
     (section,) = re.findall(r"### (2\.\d) Hyper-V Replica", text)
     assert not [row for row in text.splitlines() if row.startswith("|") and section in row]
+
+
+def with_history(backup="backup: {isolated: yes}", copy=", back_to: up-to-24"):
+    text = f"""schema: 1
+sites:
+- {{name: Mill, host_release: 2025, {backup}}}
+- {{name: Barn, role: dr, host_release: 2025}}
+workloads:
+- {{name: Ledger, site: Mill, product: sql-server, memory: 16, disaster: {{outage: 4 h, loss: 1 h}},
+   second_copy: {{site: Barn{copy}}}, wishes: {{second_copy: hyper-v-replica}}}}
+"""
+    return finished(text, AS_OF, propose=True)
+
+
+@pytest.mark.parametrize(("language", "word"), [("en", "ransomware"), ("ja", "ランサムウェア")])
+def test_the_warning_comes_before_the_failover_and_its_completion_after_all_sections(
+    language, word
+):
+    *sections, last = runbook(with_history(), language).split("\n## ")[2].split("\n### ")
+    assert word in sections[0].split("\n2. ")[0]
+    text = "".join(sections)
+    assert text.index("Stop-VMFailover") < text.index("Start-VMFailover -VMRecoverySnapshot")
+    assert ("Complete-VMFailover" in text, "Complete-VMFailover" in last) == (False, True)
+
+
+def test_only_a_protected_copy_and_recovery_points_that_exist_are_offered():
+    assert "use the offline or immutable copy" in runbook(with_history(), "en")
+    text = runbook(with_history("backup: {isolated: no}", ""), "en")
+    assert "no offline or immutable copy" in text
+    assert not re.search("use the offline|-VMRecoverySnapshot", text)
+
+
+def test_failback_has_one_order():
+    failback = runbook(with_history(), "en").split("\n## ")[3]
+    assert re.findall(r"(\w+) stage first", failback) == ["first"]

@@ -6,8 +6,8 @@ from collections import ChainMap
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import groupby
 
+from documents.handover.build.entry import Entry
 from documents.handover.build.scope import Values
-from documents.handover.build.sequence import Entry
 from documents.handover.build.values import ClusterValues
 from documents.writing.grouping import group_by_key
 from knowledge.advice import Noted, Reason
@@ -20,12 +20,15 @@ def group_equal_steps(
 ) -> list[list[Entry]]:
     """Return the entries of each numbered step. Every cluster keeps its own order."""
     steps: list[list[Entry]] = []
-    for _, in_slot in groupby(entries, lambda entry: (entry.slot, entry.step)):
+    for (is_change, *_), in_slot in groupby(
+        entries, lambda entry: (entry.is_change, entry.exists, entry.slot, entry.step)
+    ):
+        if is_change:  # their order across the clusters matters
+            steps += ([entry] for entry in in_slot)
+            continue
         joined: list[tuple[Hashable, list[Entry]]] = []
         for cluster, own in group_by_key((entry.cluster, entry) for entry in in_slot).items():
-            _join_in_order(
-                joined, [((one.exists, _content(one, values[cluster])), one) for one in own]
-            )
+            _join_in_order(joined, [(_content(one, values[cluster]), one) for one in own])
         steps += (alike for _, alike in joined)
     return steps
 

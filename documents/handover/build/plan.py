@@ -8,10 +8,11 @@ from typing import Any
 
 from documents import native
 from documents.chapters.appendices.sources import list_newly_cited_sources
+from documents.handover.build.entry import Entry
 from documents.handover.build.equal_steps import group_equal_steps, tasks_by_text
 from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.build.scope import Values
-from documents.handover.build.sequence import Entry, all_steps_in_working_order
+from documents.handover.build.sequence import all_steps_in_working_order
 from documents.handover.build.steps import (
     SUPPORT,
     Step,
@@ -61,6 +62,7 @@ PARTLY_SCRIPTED = (
     "set-recovery-points",
 )
 """The tasks of which a script leaves a part to the engineer."""
+_NumberedStep = tuple[int, list[Entry]]
 _MAX_NAMED = 2
 _MAX_SHOWN = 8
 """How many entries of a list the document shows; values.json has them all."""
@@ -123,42 +125,67 @@ class _Plan:
         blocks.append(heading(2, self.text("handover.build.before")))
         blocks.append(bullets(self.text(f"handover.build.use.{n}") for n in range(1, 6)))
         blocks += self._warnings_before_building()
-        blocks += [heading(2, self.text("handover.column.step")), self._step_overview_table()]
-        for number, alike in enumerate(self.steps, 1):
-            entry = alike[0]
-            blocks.append(heading(3, f"{number}. {self._places(alike)}: {self._step_title(entry)}"))
-            blocks += self._step_blocks(alike)
+        steps = [*enumerate(self.steps, 1)]
+        changes = [step for step in steps if step[1][0].is_change]
+        checks = [step for step in steps if step[1][0].exists]
+        work = steps[: len(steps) - len(checks)]
+        blocks += [heading(2, self.text("handover.column.step")), self._step_overview_table(work)]
+        if changes:
+            blocks += [*self._chapter_opening("changes"), *self._numbered_steps(changes)]
+            blocks += self._chapter_opening("further")
+        blocks += self._numbered_steps(work[len(changes) :])
         blocks += [
             heading(2, self.text("handover.build.after")),
             self.text("handover.build.after.1"),
         ]
+        if checks:
+            blocks += [*self._chapter_opening("appendix"), self._step_overview_table(checks)]
+            blocks += self._numbered_steps(checks)
         if self.context.citations.numbers:
             blocks.append(heading(2, self.text("report.chapter.sources")))
             blocks += list_newly_cited_sources(self.context)
         return join_blocks(blocks)
 
+    def _chapter_opening(self, key: str) -> Iterator[str]:
+        yield heading(2, self.text(f"handover.build.{key}"))
+        yield self.text(f"handover.build.{key}.text")
+
+    def _numbered_steps(self, steps: Sequence[_NumberedStep]) -> Iterator[str]:
+        for number, alike in steps:
+            yield heading(3, f"{number}. {self._places(alike)}: {self._step_title(alike[0])}")
+            yield from self._step_blocks(alike)
+
     def _step_blocks(self, alike: Sequence[Entry]) -> Iterator[str]:
         entry = alike[0]
-        if entry.exists:
-            yield self.text("handover.build.exists.text")
+        if entry.hosts and entry.slot != "cluster":  # joining is done on an existing node
+            yield self.text("handover.added.only")
+            if entry.step and entry.step.id == "networks":
+                yield self.text("handover.added.switch-names")
+        elif entry.step and entry.is_change and entry.step.id == "witness":
+            yield self.text("handover.change.witness")
         if entry.step:
             yield from self._scripted_step_blocks(entry, entry.step)
             for own in alike:
                 yield from self._command_blocks(own, entry.step)
         else:
-            text = self._manual_task_text(alike) if entry.tasks else entry.text
+            text = self._manual_task_text(alike) if entry.tasks and not entry.title else entry.text
             yield self.text("handover.build.by-hand", text=text)
 
     def _manual_steps_the_check_cannot_verify(self, cluster: ClusterValues) -> Iterator[Values]:
         """Yield the number and title of each manual step that the check script cannot verify.
 
-        Only steps that come before the check count.
+        Only steps that come before the check count, and those about what exists.
         """
+        is_before_check = True
         for number, alike in enumerate(self.steps, 1):
             entry, is_own = alike[0], any(own.cluster is cluster for own in alike)
-            if entry.slot == "check":
-                return
-            if is_own and not entry.step and not entry.compared:
+            is_before_check &= entry.slot != "check"
+            if (
+                is_own
+                and (is_before_check or entry.exists)
+                and not entry.step
+                and not entry.compared
+            ):
                 yield {
                     "Number": number,
                     "Title": strip_markdown_formatting(self._step_title(entry)),
@@ -167,9 +194,10 @@ class _Plan:
     def _warnings_before_building(self) -> Iterator[str]:
         if self.context.assessment.exit_status:
             yield self.text("handover.build.not-met")
+        if existing := [one.site for one in self.clusters if one.cluster.existing]:
+            names = self.context.join_distinct_with_commas(map(escape, existing))
+            yield f"{names}: {self.text('handover.build.standing')}"
         for site in self.context.sites:
-            if self.context.answers.sites[site]["standing"].value == "yes":
-                yield f"{escape(site)}: {self.text('handover.build.standing')}"
             decisions = (self.context.advice.decision(topic, site) for topic in _DECIDE)
             if topics := [
                 self.context.topic_name(choice.topic) for choice in decisions if choice.provisional
@@ -190,15 +218,21 @@ class _Plan:
             title = self.text(f"handover.step.{entry.step.id}")
         else:
             title = entry.title or prose(noted_name(entry.tasks[0], self.language))
+        if entry.hosts:
+            names = map(entry.cluster.host_name_in_drawings, entry.hosts)
+            hosts = self.context.escape_and_join_names(names)
+            return self.context.with_subject_in_parentheses(title, hosts)
         return self.text("handover.build.exists", title=title) if entry.exists else title
 
     def _where_step_runs_text(self, entry: Entry) -> str:
+        if entry.step and entry.hosts:
+            return self.text("handover.build.added-hosts")
         where = (
             entry.step.each_host_or_one_host(self.values[entry.cluster]) if entry.step else "manual"
         )
         return self.text(f"handover.build.{where}")
 
-    def _step_overview_table(self) -> str:
+    def _step_overview_table(self, steps: Sequence[_NumberedStep]) -> str:
         columns = [
             self.text(f"handover.column.{name}") for name in ("number", "site", "step", "runs-on")
         ]
@@ -209,7 +243,7 @@ class _Plan:
                 self._step_title(alike[0]),
                 self._where_step_runs_text(alike[0]),
             ]
-            for number, alike in enumerate(self.steps, 1)
+            for number, alike in steps
         ]
         return table(columns, rows)
 
@@ -257,7 +291,7 @@ class _Plan:
         if entry.exists:
             command += " -WhatIf"
         if step.id == "features":
-            for host in values["Hosts"]:
+            for host in [values["Hosts"][n - 1] for n in entry.hosts] or values["Hosts"]:
                 name = powershell_string_literal(visible_single_line(host["Name"]))
                 yield _fenced_code_block(
                     f"{command} -HostName {name}  # {host['Drawn']}", "powershell"

@@ -5,45 +5,32 @@ from __future__ import annotations
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from documents.handover.build.cluster_tasks import tasks_done_at_cluster, workloads_exempt_from
+from documents.handover.build.entry import Entry
+from documents.handover.build.existing.checks import CLUSTER_SLOTS, HOST_SLOTS, only_checks
+from documents.handover.build.existing.order import is_made_in_operation, with_changes_first
+from documents.handover.build.existing.planned import change_steps
 from documents.handover.build.manual_steps import manual_step_texts
 from documents.handover.build.rehearsals import rehearsal_steps
 from documents.handover.build.scope import Values
 from documents.handover.build.steps import STEPS, Step, applicable_scripted_steps
 from documents.handover.build.values import STORAGE_REPLICA_FEATURES, ClusterValues
 from documents.handover.installation.texts import installation_steps
+from documents.handover.installation.work import has_no_standby_for_site_loss
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import bullets, escape
 from knowledge.advice import Noted
-from knowledge.estate.assessment.ordering.installation import new_parts_at
+from knowledge.briefing.changes.hosts import is_in_operation
+from knowledge.briefing.changes.workloads import gains_vms
 from knowledge.estate.blueprint.model import Role
-from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.reasoning.explain.working_order import tasks_by_phase_in_working_order
-from knowledge.text.estate.planned_changes import (
-    group_identical_changes,
-    planned_change_instruction,
-)
 
 _STAGES = (
     ("settle",),
-    (
-        "features",
-        "networks",
-        "accounts",
-        "workgroup",
-        "multipath",
-        "storage",
-        "validation",
-        "cluster",
-        "cluster-networks",
-        "witness",
-        "pool",
-        "volumes",
-        "migration",
-    ),
+    (*HOST_SLOTS, *CLUSTER_SLOTS),
     ("failure-tests",),
     ("before-machines", "machines", "guests"),
     ("guest-disks", "guest-validation", "guest-cluster"),
@@ -122,30 +109,6 @@ _REST_SLOTS = {
 """Scripted tasks whose manual part is due at another time than the script."""
 _COMPARED = ("machines", "added-machines", "stop-action")
 """Manual steps whose result the check script verifies."""
-_SLOTS_OF_PART = {
-    PartKind.WITNESS: ("witness",),
-    PartKind.ARRAY: ("multipath", "storage", "volumes"),
-}
-"""The slots that a new part brings back for an existing cluster."""
-
-
-@dataclass(frozen=True, slots=True)
-class Entry:
-    """One step of the plan: a script with its tasks, a manual task, or a manual step with a text.
-
-    If a manual task has a ``text``, that text is the part of the task that a script leaves to do by
-    hand. A task leaves the VMs of the ``exempt`` workloads alone. What ``exists`` is only checked.
-    """
-
-    cluster: ClusterValues
-    slot: str
-    step: Step | None = None
-    tasks: tuple[Noted, ...] = ()
-    title: str = ""
-    text: str = ""
-    compared: bool = False
-    exempt: tuple[str, ...] = ()
-    exists: bool = False
 
 
 def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list[Entry]:
@@ -159,9 +122,16 @@ def all_steps_in_working_order(clusters: Mapping[ClusterValues, Values]) -> list
     entries: list[Entry] = []
     for cluster, values in clusters.items():
         entries += (_manual_step_entry(cluster, *step) for step in rehearsal_steps(cluster))
-        entries += _manual_steps_from_blueprint(cluster, values)
-        entries += _scripted_and_manual_steps_for_tasks(cluster, values, first=not ranks[cluster])
-    return sorted(entries, key=position)
+        entries += _planned_change_steps_of_new_site(cluster)
+        steps = (
+            *_manual_steps_from_blueprint(cluster, values),
+            *_scripted_and_manual_steps_for_tasks(cluster, values, first=not ranks[cluster]),
+        )
+        entries += (
+            entry if entry.is_installation else replace(entry, exists=only_checks(entry))
+            for entry in steps
+        )
+    return with_changes_first(sorted(entries, key=position), [*clusters])
 
 
 def _scripted_and_manual_steps_for_tasks(
@@ -187,20 +157,9 @@ def _scripted_and_manual_steps_for_tasks(
                 manual[slot, task.id, ""].append(task)
     for (slot, task_id, rest), alike in manual.items():
         exempt = workloads_exempt_from(cluster, task_id)
-        exists = task_id in _SCRIPTED and _is_built(cluster, _SCRIPTED[task_id].id)
-        yield Entry(cluster, slot, tasks=tuple(alike), text=rest, exempt=exempt, exists=exists)
+        yield Entry(cluster, slot, tasks=tuple(alike), text=rest, exempt=exempt)
     for step, covered in scripted.items():
-        yield Entry(cluster, step.id, step, tuple(covered), exists=_is_built(cluster, step.id))
-
-
-def _is_built(cluster: ClusterValues, slot: str) -> bool:
-    """Return whether a slot builds hosts, networks or storage that the cluster has already."""
-    if not cluster.cluster.existing or _POSITIONS[slot][0] != _POSITIONS["features"][0]:
-        return False
-    return not any(
-        cluster.cluster.name in part.clusters and slot in _SLOTS_OF_PART.get(part.kind, ())
-        for part in new_parts_at(cluster.blueprint, cluster.site)
-    )
+        yield Entry(cluster, step.id, step, tuple(covered))
 
 
 def _manual_part_text(cluster: ClusterValues, task: Noted) -> str:
@@ -217,7 +176,6 @@ def _sequence_slot_for_task(task: str, phase: str) -> str:
 
 
 def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
-    yield from _planned_change_steps_if_first_cluster(cluster)
     yield from _storage_replica_steps(cluster)
     machines = "added-machines" if cluster.cluster.existing else "machines"
     storage = "two-storages" if cluster.has_replicated_storage else "volumes"
@@ -233,7 +191,7 @@ def _manual_steps_from_blueprint(cluster: ClusterValues, values: Values) -> Iter
         ("stop-action", "machines", bool(cluster.running_machines) and not values["SavesMemory"]),
     ):
         if needed:
-            yield replace(_manual_step_entry(cluster, name, slot), exists=_is_built(cluster, slot))
+            yield _manual_step_entry(cluster, name, slot)
     yield from _controller_and_installation_steps(cluster)
     yield from _guest_cluster_steps(cluster)
     yield from _guest_role_and_witness_steps(cluster)
@@ -263,24 +221,36 @@ def _has_two_switches(cluster: ClusterValues) -> bool:
 def _controller_and_installation_steps(cluster: ClusterValues) -> Iterator[Entry]:
     """Yield the steps for an added controller and, at a site's first cluster, its installation."""
     blueprint, name = cluster.blueprint, cluster.cluster.name
-    if any(vm.cluster == name for vm in blueprint.added_controllers):
+    at_home = (one for one in cluster.workloads if has_no_standby_for_site_loss(blueprint, one))
+    if any(vm.cluster == name for vm in blueprint.added_controllers) or any(
+        map(gains_vms, at_home)
+    ):
         yield _manual_step_entry(cluster, "added-controller", "guests")
     if name != blueprint.clusters_at(cluster.site)[0].name:
         return
-    for slot, title, text in installation_steps(cluster.context, cluster.site):
-        yield Entry(cluster, slot, title=title, text=text)
-
-
-def _planned_change_steps_if_first_cluster(cluster: ClusterValues) -> Iterator[Entry]:
-    """Yield the site's planned changes as early steps, but only for its first cluster."""
-    blueprint, context = cluster.blueprint, cluster.context
-    if cluster.cluster.name == blueprint.clusters_at(cluster.site)[0].name:
-        site_changes = (
-            change for change in blueprint.planned.values() if change.sites[0] == cluster.site
+    is_running = is_in_operation(blueprint, cluster.cluster)
+    for step in installation_steps(cluster.context, cluster.site):
+        yield Entry(
+            cluster,
+            step.slot,
+            title=step.title,
+            text=step.text,
+            key=step.key,
+            exists=is_running and step.exists,
+            is_installation=True,
         )
-        for changes in group_identical_changes(site_changes):
-            text = escape(planned_change_instruction(changes, blueprint, context.language))
-            yield Entry(cluster, "settle", title=context.text("planned.step"), text=text)
+
+
+def _planned_change_steps_of_new_site(cluster: ClusterValues) -> Iterator[Entry]:
+    """Yield a new site's planned changes as early steps, but only for its first cluster."""
+    blueprint = cluster.blueprint
+    if cluster.cluster.name == blueprint.clusters_at(cluster.site)[0].name:
+        changes = (
+            change
+            for change in blueprint.planned.values()
+            if change.sites[0] == cluster.site and not is_made_in_operation(blueprint, change)
+        )
+        yield from change_steps(cluster, changes, is_running=False)
 
 
 def _steps_for_data_exceeding_one_volume(cluster: ClusterValues, values: Values) -> Iterator[Entry]:
@@ -336,4 +306,4 @@ def _guest_role_and_witness_steps(cluster: ClusterValues) -> Iterator[Entry]:
 def _manual_step_entry(cluster: ClusterValues, name: str, slot: str, **values: str) -> Entry:
     key = f"handover.manual.{name}"
     title, text = cluster.context.text(key), cluster.context.text(f"{key}.text", **values)
-    return Entry(cluster, slot, title=title, text=text, compared=name in _COMPARED)
+    return Entry(cluster, slot, title=title, text=text, compared=name in _COMPARED, key=name)

@@ -3,22 +3,40 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from documents.handover.installation.work import Work, work_at_site
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, visible_single_line
+from facts.kinds.copy_kinds import Keeps
+from knowledge.briefing.changes.workloads import gains_copy
 from knowledge.text.sentences import comma_list
 
 
-def installation_steps(context: Context, site: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the slot, title and text of each step, in Markdown."""
+class InstallationStep(NamedTuple):
+    """A step of the build plan, in Markdown. A backup or copy that ``exists`` is only checked."""
+
+    slot: str
+    key: str
+    title: str
+    text: str
+    exists: bool
+
+
+def installation_steps(context: Context, site: str) -> Iterator[InstallationStep]:
+    """Yield the steps of a site's work."""
+    blueprint = context.blueprint
     for work, names in work_at_site(context, site).items():
         key = ".".join(filter(None, ("installation", work.key, "step", work.variant)))
         title = escape(work.title)
         text = context.text("installation.check" if work.is_running else key, what=title)
         if lines := _setting_lines(context, work, names):
             text = f"{text}\n\n{bullets(map(escape, lines))}"
-        yield str(work.due), title, text
+        is_running_copy = work.key in {*Keeps} and all(
+            not gains_copy(blueprint, blueprint.workloads[name]) for name in names
+        )
+        exists = work.is_running or is_running_copy
+        yield InstallationStep(str(work.due), work.key, title, text, exists=exists)
 
 
 def installation_tests(context: Context, site: str) -> Iterator[tuple[str, str, str]]:

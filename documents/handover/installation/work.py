@@ -11,7 +11,7 @@ from facts.kinds.copy_kinds import CopyTrait, Keeps
 from knowledge.estate.assessment.ordering.installation import INSTALLATIONS, Due, new_parts_at
 from knowledge.estate.blueprint.backup import DAY_S, IN_GUESTS
 from knowledge.estate.blueprint.client_access import FARM, needs_balancer
-from knowledge.estate.blueprint.model import CONTROLLER, Copy, Origin, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Copy, Origin, Workload
 from knowledge.estate.blueprint.parts import Ownership, Part, PartKind
 from knowledge.text.estate.cables import new_part_title
 from knowledge.text.estate.protection import second_copy_option_label
@@ -186,12 +186,18 @@ def _copy_work(context: Context, workload: Workload) -> Iterator[Work]:
         yield Work(Keeps.OFF_SITE, title, interval, INSTALLATIONS[Keeps.OFF_SITE].due)
 
 
+def has_no_standby_for_site_loss(blueprint: Blueprint, workload: Workload) -> bool:
+    """Return whether domain controllers copy only to each other, though there is another site."""
+    copy = workload.copy
+    if not (copy and copy.is_by_application and workload.product == CONTROLLER):
+        return False
+    return len(blueprint.sites) > 1 and blueprint.clusters[copy.target].site == workload.site
+
+
 def _needs_setting_up(context: Context, workload: Workload, copy: Copy) -> bool:
-    clusters = context.blueprint.clusters
-    if copy.is_by_application and workload.product == CONTROLLER:
-        # Controllers that all stay at home are no standby for the loss of their site.
-        return clusters[copy.target].site != workload.site
-    return not (copy.is_stretched_cluster and clusters[workload.cluster].is_campus_cluster)
+    is_campus = context.blueprint.clusters[workload.cluster].is_campus_cluster
+    is_built_with_hosts = copy.is_stretched_cluster and is_campus
+    return not (is_built_with_hosts or has_no_standby_for_site_loss(context.blueprint, workload))
 
 
 def _is_reached_by_dns_switch(workload: Workload, copy: Copy) -> bool:

@@ -8,10 +8,10 @@ from documents.handover.build.parameters import NOTHING, Parameters
 from documents.handover.build.rehearsals import QUOTED_TASKS
 from documents.handover.build.scope import ClusterScope
 from documents.handover.runbook.procedures import FOREST_RECOVERY, LEARN, PROCEDURES
-from documents.handover.runbook.routes import RouteWriter, numbered, routes_of
+from documents.handover.runbook.routes import RouteWriter, routes_of
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
-from documents.writing.markdown import bullets, escape, heading, join_blocks, link, table
+from documents.writing.markdown import bullets, escape, heading, join_blocks, link, numbered, table
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.operations import start_stages

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
-from textwrap import indent
 from typing import NamedTuple
 
 from documents.handover.build.parameters import FILL_IN, Parameters
@@ -15,7 +14,7 @@ from documents.handover.build.steps import powershell_string_literal
 from documents.handover.runbook.procedures import BY_PRODUCT, FOREST_RECOVERY, Step, procedure_id
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
-from documents.writing.markdown import escape, visible_single_line
+from documents.writing.markdown import escape, numbered, visible_single_line
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep, copy_kinds_by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
@@ -52,14 +51,6 @@ def routes_of(briefing: Briefing, workload: Workload) -> Iterator[Route]:
         yield Route(workload.offsite.kind, home, home)
     elif recovery and recovery.cell.restored_loss:
         yield Route("backup-restore", home, home)
-
-
-def numbered(steps: Sequence[str]) -> str:
-    """Return a numbered Markdown list whose entries may have several blocks."""
-    return "\n".join(
-        f"{number}. {indent(step, ' ' * len(f'{number}. ')).lstrip()}"
-        for number, step in enumerate(steps, 1)
-    )
 
 
 class RouteWriter:

@@ -20,7 +20,9 @@ build.use.5:
 build.not-met:
   en: "**This design has an unmet requirement or cannot be built as specified.** Read the summary of the rationale before you build it."
   ja: "**この設計には、満たしていない要件または指定どおりに構成できない項目があります。** 構築の前に、基本設計書の概要を確認してください。"
-build.standing: {en: "This is an existing site. Steps marked \"existing, check only\" are there for comparison, and their commands have `-WhatIf`. `Test-Built.ps1` lists the differences and only reads. Agree an outage before you change hosts, networks or storage.", ja: "既存のサイトです。「既存・確認のみ」とある手順は照合用で、コマンドには `-WhatIf` を付けています。相違は、読み取りだけを行う `Test-Built.ps1` で確認できます。ホスト、ネットワーク、ストレージを変更する場合は、事前に停止時間を合意してください。"}
+build.standing:
+  en: "This is an existing site. Its changes come first, and steps that only check what exists are in the appendix. Enter the names and addresses that are in use in the parameter sheet. Agree an outage before you change hosts, networks or storage. Cause failures, such as pulling a cable, only in the acceptance tests."
+  ja: "既存のサイトです。変更作業を先頭に、既存の構成を確認するだけの手順を付録に記載しています。パラメーターシートには、現在使用している名前とアドレスを記入します。ホスト、ネットワーク、ストレージを変更する場合は、事前に停止時間を合意してください。ケーブルを抜くなど、障害を発生させる確認は、障害試験でのみ実施します。"
 build.open:
   en: "Not decided yet: {what}. The steps below follow the current first choice. Decide before you order or build."
   ja: "未決定の項目: {what}。以下は現時点の第一候補による手順です。発注と構築の前に決定してください。"
@@ -250,7 +252,6 @@ rest.set-recovery-points:
   en: The additional recovery points of the design (`RecoveryHistory` in `values.json`) are set already. For applications that support VSS, such as SQL Server, make some application-consistent with `Set-VMReplication` and its parameter `-VSSSnapshotFrequencyHour`, which needs at least one such point, and test a failover to one of them.
   ja: 追加の回復ポイント (`values.json` の `RecoveryHistory`) は、設計どおりに設定済みである。SQL Server など VSS に対応したアプリケーションでは、`Set-VMReplication` の `-VSSSnapshotFrequencyHour` でアプリケーション整合性のある回復ポイントも設定し (追加の回復ポイントが 1 つ以上必要)、その回復ポイントへのフェールオーバーをテストする。
 build.exists: {en: "(existing, check only) {title}", ja: "【既存・確認のみ】{title}"}
-build.exists.text: {en: "**Do not repeat this on the existing hosts.** It applies only to a host or setting that the design adds or changes.", ja: "**既存のホストでは再実施しないでください**。対象は、設計で追加または変更するホストと設定だけです。"}
 manual.added-machines: {en: "Add the missing VMs", ja: "不足する仮想マシンの追加"}
 manual.added-machines.text: {en: "VMs that run here already stay as they are. Install those marked as new in the parameter sheet, and migrate any that still run elsewhere. On a cluster their files belong on the shared storage.", ja: "このサイトで稼働中の仮想マシンは、そのまま使用します。パラメーターシートで「新規」とした仮想マシンを構築し、他の環境に残っているものは移行します。クラスターでは、ファイルを共有ストレージに配置します。"}
 manual.switch-link: {en: "Link between the switches", ja: "スイッチ間の接続"}

@@ -168,8 +168,8 @@ task.rolling-upgrade-4-storage-pool:
   ja: 記憶域プールのバージョンを更新する (`Update-StoragePool`)。更新中もプールを使用できる。更新後は元に戻せない。
 task.rolling-upgrade-5-machines:
   name: {en: "Rolling upgrade, step 5: VMs", ja: "ローリング アップグレード 5: 仮想マシンの構成バージョンの更新"}
-  en: Re-enable Cluster-Aware Updating (`Enable-CauClusterRole`) and backup. In a maintenance window, shut down each VM and raise its configuration version (`Get-VMHostSupportedVersion`, `Update-VMVersion`). This cannot be undone.
-  ja: クラスター対応更新 (`Enable-CauClusterRole`) とバックアップを再開する。メンテナンス時間帯に仮想マシンを停止し、構成バージョンを更新する (`Get-VMHostSupportedVersion`、`Update-VMVersion`)。更新後は元に戻せない。
+  en: Re-enable Cluster-Aware Updating (`Enable-CauClusterRole`) and backup. In a maintenance window, shut down each VM and raise its configuration version (`Get-VMHostSupportedVersion`, `Update-VMVersion`). This cannot be undone, so first upgrade any hosts with its replica.
+  ja: クラスター対応更新 (`Enable-CauClusterRole`) とバックアップを再開する。メンテナンス時間帯に仮想マシンを停止し、構成バージョンを更新する (`Get-VMHostSupportedVersion`、`Update-VMVersion`)。更新後は元に戻せないため、レプリカがある場合は、先にそのホストをアップグレードする。
 task.install-nodes-anew:
   name: {en: Reinstall the nodes, ja: ノードの新規インストール}
   en: Format the system drive of each node and reinstall it (`Remove-ClusterNode`, `Add-ClusterNode`).
@@ -192,8 +192,8 @@ task.new-cluster-2-copy-roles:
   ja: 仮想マシンをストレージとともに移行する。2012 へはクラスターの移行ウィザードを、2012 R2 へはクラスターの役割をコピーするウィザードを使用する。移行中は仮想マシンを停止し、同じディスクを両方のクラスターに同時に接続しない。それより新しいバージョンへの移行では、事前に方法を検証する (要確認)。
 task.upgrade-hosts-in-place:
   name: {en: Upgrade the hosts in place, ja: ホストのインプレース アップグレード}
-  en: Back up the hosts and their VMs, move the VMs to another host or shut them down, and run setup. Then check virtual switches and drivers, and raise the configuration version of the VMs (`Update-VMVersion`), which cannot be undone.
-  ja: ホストと仮想マシンをバックアップし、仮想マシンを別のホストに移動するか停止してから、セットアップを実行する。その後、仮想スイッチとドライバーを確認し、仮想マシンの構成バージョンを更新する (`Update-VMVersion`)。更新後は元に戻せない。
+  en: Back up the hosts and their VMs, move the VMs to another host or shut them down, and run setup. Then check virtual switches and drivers. Raise the configuration version of the VMs last, once any hosts with their replicas are upgraded too; it cannot be lowered again.
+  ja: ホストと仮想マシンをバックアップし、仮想マシンを別のホストに移動するか停止してから、セットアップを実行する。その後、仮想スイッチとドライバーを確認する。仮想マシンの構成バージョンは元に戻せないため、レプリカ側のホストもアップグレードしてから、最後に更新する。
 task.plan-in-place-upgrade:
   name: {en: Prepare the in-place upgrade, ja: インプレース アップグレードの準備}
   en: Obtain licences and product keys for the new release, and media in the same language. Keep the installation option (Server Core or Desktop Experience). If the hosts use NIC teaming, disable it before the upgrade.

@@ -1,0 +1,282 @@
+"""Puts the changes of the sites in operation first, in an order that keeps them running."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from documents.handover.build.entry import Entry
+from documents.handover.build.existing import upgrades
+from documents.handover.build.existing.added_hosts import added_host_steps
+from documents.handover.build.existing.checks import CLUSTER_SLOTS, HOST_SLOTS
+from documents.handover.build.existing.host_visits import HostVisit
+from documents.handover.build.existing.planned import (
+    change_instruction,
+    change_steps,
+    comes_with_new_storage,
+)
+from documents.handover.build.values import ClusterValues
+from knowledge.advice import Noted
+from knowledge.briefing.changes.hosts import host_changes, is_in_operation
+from knowledge.briefing.changes.upgrades import (
+    Round,
+    clusters_in_order_of_change,
+    stopover_releases,
+    upgrade_rounds,
+)
+from knowledge.briefing.changes.workloads import gains_copy
+from knowledge.briefing.lifecycles import upgrade_releases
+from knowledge.estate.assessment.ordering.installation import new_parts_at
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint
+from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.blueprint.planned_change import PlannedChange
+
+_OF_THE_WITNESS = ("witness.", "wishes.witness")
+_BEFORE_THE_HOSTS = (*_OF_THE_WITNESS, "backup.", "offsite.", "shared_storage.", "local_controller")
+"""Beginnings of the questions of a site whose change protects or prepares the work on its hosts."""
+_OF_THE_RELEASE = ("host_release", "upgrade_to")
+_FITTED_IN_HOSTS = (PartKind.GPU, "add-storage-replica")
+_FOR_NEW_PORTS = ("confirm-iscsi-adapters", "confirm-set-adapters")
+_FOR_A_NEW_RELEASE = ("confirm-array-compatibility", *upgrades.PREPARING)
+_TASKS_OF_CHANGE = {"resiliency_period": ("set-resiliency-period", "shorten-resiliency-period")}
+
+
+def is_made_in_operation(blueprint: Blueprint, change: PlannedChange) -> bool:
+    """Return whether a planned change concerns a site that runs."""
+    clusters = (cluster for site in change.sites for cluster in blueprint.clusters_at(site))
+    return any(is_in_operation(blueprint, cluster) for cluster in clusters)
+
+
+def with_changes_first(entries: Sequence[Entry], clusters: Sequence[ClusterValues]) -> list[Entry]:
+    """Return the changes, then the other steps in their order, then those that only check."""
+    if not any(cluster.cluster.existing for cluster in clusters):
+        return [*entries]
+    return _Changes(entries, clusters).all_steps()
+
+
+class _Changes:
+    """Takes out of ``rest`` the steps that belong to a change, and adds those that it lacks."""
+
+    def __init__(self, entries: Sequence[Entry], clusters: Sequence[ClusterValues]) -> None:
+        self.entries, self.rest = entries, [*entries]
+        self.context, self.blueprint = clusters[0].context, clusters[0].blueprint
+        self.by_name = {cluster.cluster.name: cluster for cluster in clusters}
+        self.running = [
+            self.by_name[one.name] for one in clusters_in_order_of_change(self.blueprint)
+        ]
+        self.hosts = {one: host_changes(self.blueprint, one.cluster) for one in self.running}
+        self.rounds = upgrade_rounds(self.context.advice)
+        self.releases = {
+            cluster.cluster.name: releases[1]
+            for cluster in self.running
+            if (releases := upgrade_releases(self.context.advice, cluster.site))
+            and releases[0] != releases[1]
+        }
+        made_in_hosts = {key for cluster in self.running for key in self._keys_of_hosts(cluster)}
+        self.planned = [
+            change
+            for key, change in self.blueprint.planned.items()
+            if key not in made_in_hosts and is_made_in_operation(self.blueprint, change)
+        ]
+
+    def all_steps(self) -> list[Entry]:
+        changes = [*self._groundwork(), *self._early_rounds()]
+        for cluster in self.running:
+            changes += self._hosts_and_cluster(cluster)
+        changes += self._planned(lambda change: change.key.entity == "site")
+        changes += self._planned(lambda change: change.key.entity == "workload")
+        last = [*self._tests_and_versions()]
+        others = [entry for entry in self.rest if not entry.exists]
+        workloads = (workload for cluster in self.running for workload in cluster.workloads)
+        if any(gains_copy(self.blueprint, workload) for workload in workloads):
+            # A replica that is still to be set up cannot be tested yet.
+            at = next(n for n, entry in enumerate(others) if entry.slot == "check")
+            others[at:at] = last
+        else:
+            changes += last
+        return [
+            *(replace(entry, is_change=True, exists=False) for entry in changes),
+            *others,
+            *(entry for entry in self.rest if entry.exists),
+        ]
+
+    def _keys_of_hosts(self, cluster: ClusterValues) -> Iterator[AnswerKey]:
+        """Yield the planned changes that the steps for the hosts carry out."""
+        hosts = self.hosts[cluster]
+        yield from (change.key for change in hosts.changes)
+        questions = ["host_count"] if hosts.added else []
+        questions += _OF_THE_RELEASE if cluster.cluster.name in self.rounds else ()
+        yield from (AnswerKey("site", cluster.site, question) for question in questions)
+
+    def _take(self, cluster: ClusterValues, belongs: Callable[[Entry], object]) -> list[Entry]:
+        taken = [entry for entry in self.rest if entry.cluster is cluster and belongs(entry)]
+        places = {id(entry) for entry in taken}
+        self.rest = [entry for entry in self.rest if id(entry) not in places]
+        return taken
+
+    def _take_manual(self, cluster: ClusterValues, ids: Sequence[str]) -> list[Entry]:
+        """Return the manual steps with these keys or tasks, in the order of ``ids``."""
+        taken = self._take(cluster, lambda entry: not entry.step and entry.ids.intersection(ids))
+        return sorted(taken, key=lambda entry: min(map(ids.index, entry.ids.intersection(ids))))
+
+    def _take_tasks(self, cluster: ClusterValues, ids: Sequence[str]) -> tuple[Noted, ...]:
+        return tuple(task for entry in self._take_manual(cluster, ids) for task in entry.tasks)
+
+    def _planned(self, is_due: Callable[[PlannedChange], bool]) -> Iterator[Entry]:
+        due = [change for change in self.planned if is_due(change)]
+        self.planned = [change for change in self.planned if not is_due(change)]
+        for site in self.context.sites:
+            clusters = [self.by_name[one.name] for one in self.blueprint.clusters_at(site)]
+            here = [change for change in due if change.sites[0] == site]
+            for entry in change_steps(clusters[0], here):
+                yield entry
+                for cluster in clusters:
+                    yield from self._take_manual(cluster, _TASKS_OF_CHANGE.get(entry.key, ()))
+
+    def _gains(self, cluster: ClusterValues, kind: PartKind) -> bool:
+        parts = new_parts_at(self.blueprint, cluster.site)
+        return any(part.kind is kind and cluster.cluster.name in part.clusters for part in parts)
+
+    def _connects_storage(self, cluster: ClusterValues) -> bool:
+        return self.hosts[cluster].has_new_storage or self._gains(cluster, PartKind.ARRAY)
+
+    def _groundwork(self) -> Iterator[Entry]:
+        """Yield links, backups, new devices and witnesses, on which the work on hosts relies."""
+        yield from self._planned(self._precedes_the_hosts)
+        for cluster in self.running:
+            is_formed, connects_storage = (
+                self.hosts[cluster].is_formed,
+                self._connects_storage(cluster),
+            )
+            if is_formed:
+                yield from self._take(cluster, _settles_the_site)
+            elif connects_storage:
+                yield from self._take_manual(cluster, ["confirm-array-compatibility"])
+            yield from self._take(cluster, _installs_a_device)
+            if AnswerKey("site", cluster.site, "switches") in self.blueprint.planned:
+                yield from self._take_manual(cluster, ["switch-link"])
+            if connects_storage:
+                yield from self._take_manual(cluster, ["mask-luns"])
+            elif not is_formed:
+                yield from self._witness(cluster)
+
+    def _precedes_the_hosts(self, change: PlannedChange) -> bool:
+        if change.key.entity != "site":
+            return change.key.entity == "link"
+        is_listed = change.key.question.startswith(_BEFORE_THE_HOSTS)
+        return is_listed or comes_with_new_storage(self.blueprint, change)
+
+    def _witness(self, cluster: ClusterValues) -> list[Entry]:
+        keys = (key for key in self.blueprint.planned if key.name == cluster.site)
+        is_planned = any(key.question.startswith(_OF_THE_WITNESS) for key in keys)
+        if not (is_planned or self._gains(cluster, PartKind.WITNESS)):
+            return []
+        return self._take(cluster, lambda entry: entry.slot == "witness")
+
+    def _rounds(self, cluster: ClusterValues) -> tuple[Round, ...]:
+        return self.rounds.get(cluster.cluster.name, ())
+
+    def _early_rounds(self) -> Iterator[Entry]:
+        """Yield the upgrades up to the release on which the oldest VMs have to be raised."""
+        reached = {name: rounds[0].start for name, rounds in self.rounds.items()}
+        for cluster in self.running:
+            if early := [one for one in self._rounds(cluster) if one.is_early]:
+                yield from self._upgrade(cluster, early)
+                reached[cluster.cluster.name] = early[-1].end
+        stopovers = stopover_releases(self.context.advice)
+        for cluster in (one for one in self.running if one.cluster.name in stopovers):
+            if not any(gains_copy(self.blueprint, workload) for workload in cluster.workloads):
+                yield from upgrades.trial_failover_steps(cluster, reached)
+            yield upgrades.version_step(cluster, reached, is_early=True)
+
+    def _hosts_and_cluster(self, cluster: ClusterValues) -> Iterator[Entry]:
+        hosts, rounds = self.hosts[cluster], self._rounds(cluster)
+        checks = [entry for entry in self.rest if entry.cluster is cluster and entry.exists]
+        added = added_host_steps(cluster, hosts, checks)
+        if rounds:
+            # A host with the new release could not join a cluster that is two releases behind.
+            yield from self._upgrade(cluster, [one for one in rounds if not one.is_early])
+            yield from added
+        else:
+            yield from self._planned(
+                lambda one: one.key.name == cluster.site and one.key.question in _OF_THE_RELEASE
+            )
+            yield from self._take_manual(cluster, upgrades.TASKS[:-1])
+            yield from added
+            yield from self._visit(cluster, None, is_first=True)
+        if hosts.is_formed:
+            yield from self._take(cluster, lambda entry: entry.slot in CLUSTER_SLOTS)
+        elif self._connects_storage(cluster):
+            yield from self._witness(cluster)
+            yield from self._take(cluster, lambda entry: entry.slot == "volumes")
+        if (hosts.is_formed or self._connects_storage(cluster)) and cluster.running_machines:
+            title, text = (self.context.text(f"handover.change.{k}") for k in ("move", "move.text"))
+            yield Entry(cluster, "machines", title=title, text=text)
+
+    def _upgrade(self, cluster: ClusterValues, rounds: Sequence[Round]) -> Iterator[Entry]:
+        whole = self._rounds(cluster)
+        for upgrade in rounds:
+            yield from self._visit(cluster, upgrade, is_first=upgrade == whole[0])
+            if self.hosts[cluster].is_clustered_today:
+                yield upgrades.functional_level_step(cluster, upgrade, is_last=upgrade == whole[-1])
+
+    def _visit(
+        self, cluster: ClusterValues, upgrade: Round | None, *, is_first: bool
+    ) -> Iterator[Entry]:
+        hosts, connects_storage = self.hosts[cluster], self._connects_storage(cluster)
+        gains_gpu = any(one.cluster is cluster and one.key == PartKind.GPU for one in self.rest)
+        if not (upgrade or hosts.changes or hosts.is_formed or connects_storage or gains_gpu):
+            return
+        before = self._take_tasks(cluster, _FOR_NEW_PORTS) if hosts.alters_networks else ()
+        if hosts.is_clustered_today:
+            before += self._take_tasks(cluster, ["check-live-migration"])
+        if upgrade:
+            unfit = () if hosts.is_clustered_today else ("rolling-upgrade-1-prepare", "roll-by-vmm")
+            before += self._take_tasks(
+                cluster, [one for one in _FOR_A_NEW_RELEASE if one not in unfit]
+            )
+        fittings = [*_FITTED_IN_HOSTS, *(["dsm"] if connects_storage else [])]
+        entry = HostVisit(
+            cluster=cluster,
+            hosts=hosts,
+            scripts=[one.step.id for one in self.entries if one.cluster is cluster and one.step],
+            connects_storage=connects_storage,
+            fittings=self._take_manual(cluster, fittings),
+            before=before,
+            upgrade=upgrade,
+            is_first=is_first,
+            joined=0 if upgrade else len(hosts.added),
+        ).entry()
+        if upgrade:
+            entry = replace(
+                entry, tasks=entry.tasks + self._take_tasks(cluster, upgrades.TASKS[:-1])
+            )
+            if is_first:
+                entry = replace(entry, text=self._with_planned_release(cluster, entry.text))
+        yield entry
+
+    def _with_planned_release(self, cluster: ClusterValues, text: str) -> str:
+        keys = (AnswerKey("site", cluster.site, question) for question in _OF_THE_RELEASE)
+        changes = [self.blueprint.planned[key] for key in keys if key in self.blueprint.planned]
+        sentences = [change_instruction(self.context, [change]) for change in changes]
+        if len(rounds := self._rounds(cluster)) > 1:
+            path = " → ".join([rounds[0].start, *(one.end for one in rounds)])
+            sentences.append(self.context.text("handover.upgrade.path", path=path))
+        return "\n\n".join(filter(None, [self.context.join_sentences(sentences), text]))
+
+    def _tests_and_versions(self) -> Iterator[Entry]:
+        for cluster in self.running:
+            yield from upgrades.trial_failover_steps(cluster, self.releases)
+        for cluster in self.running:
+            tasks = self._take_tasks(cluster, [upgrades.VERSION_TASK])
+            if tasks or (cluster.cluster.name in self.releases and cluster.running_machines):
+                yield upgrades.version_step(cluster, self.releases, tasks=tasks)
+
+
+def _installs_a_device(entry: Entry) -> bool:
+    return entry.is_installation and entry.slot in HOST_SLOTS and entry.key != PartKind.GPU
+
+
+def _settles_the_site(entry: Entry) -> bool:
+    is_of_site = bool(entry.tasks) and entry.tasks[0].subject != "workload"
+    return entry.slot == "settle" and is_of_site and entry.ids.isdisjoint(upgrades.TASKS)

@@ -1,0 +1,1 @@
+"""How the planned changes are made to an estate in operation."""

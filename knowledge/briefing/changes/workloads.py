@@ -1,0 +1,37 @@
+"""Which VMs and copies run already, and which the design adds."""
+
+from __future__ import annotations
+
+from facts.planned.values import planned_values_by_question
+from knowledge.estate.blueprint.model import Blueprint, Role, Workload
+
+_WISH = "wishes.second_copy"
+_ALTERING_THE_COPY = (_WISH, "wishes.replica_", "second_copy.", "deployment", "instances")
+
+
+def gains_vms(workload: Workload) -> bool:
+    """Return whether the design adds a member or a witness VM to a workload."""
+    return any(vm.is_added_by_design for vm in workload.machines if vm.role is not Role.STANDBY)
+
+
+def is_copy_running(blueprint: Blueprint, workload: Workload) -> bool:
+    """Return whether a workload's second copy runs as designed. In doubt it is still to be built.
+
+    Between existing hosts, a method that is specified and not planned describes what runs.
+    """
+    copy, entity = workload.copy, blueprint.entities[workload.name]
+    if not copy or gains_vms(workload):
+        return False
+    if not all(blueprint.clusters[vm.cluster].existing for vm in workload.machines):
+        return False
+    if any(key.startswith(_ALTERING_THE_COPY) for key in planned_values_by_question(entity)):
+        return False
+    needs_no_vm = copy.is_by_application and not workload.machines_in_roles(Role.STANDBY)
+    return needs_no_vm or entity.as_specified.stated.get(_WISH) == copy.kind
+
+
+def gains_copy(blueprint: Blueprint, workload: Workload) -> bool:
+    """Return whether a replica or standby of a workload may still have to be set up."""
+    if workload.offsite and not workload.offsite.is_backup:
+        return True
+    return bool(workload.copy) and not is_copy_running(blueprint, workload)

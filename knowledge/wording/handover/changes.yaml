@@ -1,0 +1,307 @@
+# Texts of the build plan for sites in operation.
+build.changes:
+  en: "Changes"
+  ja: "変更作業"
+build.changes.text:
+  en: "Before you start, agree the dates with the customer and verify the backup. Finish each step before the next. The commands follow Microsoft's pages; the order and the memory figures are our judgement."
+  ja: "着手の前に、お客様と日程を合意し、バックアップを検証します。各手順は、完了してから次へ進んでください。コマンドは Microsoft の資料に基づきます。作業の順序とメモリ量は、本ツールの判断です。"
+build.further:
+  en: "Further steps"
+  ja: "その他の手順"
+build.further.text:
+  en: "At an existing site, first check whether a setting is in place. Whatever stops or restarts a VM needs an agreed outage."
+  ja: "既存のサイトでは、設定済みかどうかを先に確認します。仮想マシンの停止や再起動を伴う作業は、停止時間を合意してから実施してください。"
+build.appendix:
+  en: "Appendix: checks of what exists"
+  ja: "付録: 既存の構成の確認"
+build.appendix.text:
+  en: "**Do not repeat these steps on the existing hosts.** They describe the design for comparison, and their commands have `-WhatIf`. `Test-Built.ps1` lists the differences and only reads. Where something is missing or differs, agree the correction with the customer first."
+  ja: "**これらの手順は、既存のホストでは再実施しないでください**。設計と照合するための記載で、コマンドには `-WhatIf` を付けています。相違は、読み取りだけを行う `Test-Built.ps1` で確認できます。不足や相違があれば、お客様と合意してから是正します。"
+build.added-hosts:
+  en: "added hosts"
+  ja: "追加ホスト"
+
+# Titles. {change} is "from X to Y", and {what} the label of the question.
+change.title:
+  en: "Change “{what}” {change}"
+  ja: "「{what}」を{change}変更"
+change.confirm:
+  en: "Confirm “{what}”"
+  ja: "「{what}」の確認"
+change.title.host_installed_memory:
+  en: "Raise the memory {change}"
+  ja: "メモリを{change}増設"
+change.title.host_memory:
+  en: "Raise the memory for VMs {change}"
+  ja: "仮想マシン用メモリを{change}増設"
+change.title.host_cores:
+  en: "Upgrade the processors {change}"
+  ja: "プロセッサを{change}増強"
+change.title.adapters:
+  en: "Raise the number of network ports {change}"
+  ja: "NIC のポート数を{change}増設"
+change.title.s2d.drives:
+  en: "Raise the number of drives {change}"
+  ja: "ドライブの本数を{change}増設"
+change.title.wishes.witness:
+  en: "Change the quorum witness {change}"
+  ja: "クォーラム監視を{change}変更"
+change.title.wishes.second_copy:
+  en: "Change the replication {change}"
+  ja: "複製方式を{change}変更"
+change.title.volume_gb:
+  en: "Extend the disk space {change}"
+  ja: "ディスク容量を{change}増設"
+change.title.replica_mbps:
+  en: "Upgrade the WAN link {change}"
+  ja: "回線を{change}増速"
+change.title.guest_system:
+  en: "Upgrade the guest OS {change}"
+  ja: "ゲスト OS を{change}アップグレード"
+
+# How a change is made, by the id of its question.
+change.by-later-steps:
+  en: "Later steps build this; here, only agree its date and any outage."
+  ja: "構築は後続の手順で行います。ここでは、日程と停止の要否を合意します。"
+change.how.replica_mbps:
+  en: "Agree the switch-over with the carrier. Afterwards check that any replication has caught up."
+  ja: "切り替えの日時は、通信事業者と調整します。レプリケーションを行っている場合は、切り替え後に遅れが解消したことを確認してください。"
+change.how.volume_gb:
+  en: "Extend the storage first, then the volumes on it, while all hosts are up and no repair is running."
+  ja: "全ホストが稼働し、修復処理が動いていない状態で、ストレージ、ボリュームの順に拡張します。"
+change.how.host_count:
+  en: "Check first that the remaining hosts can hold the VMs and their data. Empty each host before you remove it, one at a time."
+  ja: "残るホストに仮想マシンとデータが収まることを、先に確認します。ホストは、1 台ずつ空にしてから取り外してください。"
+change.how.s2d.drive_gb:
+  en: "Replace one drive at a time by the vendor's guide. Before the next, wait until `Get-StorageJob` shows no repair and `Get-VirtualDisk` shows Healthy."
+  ja: "ベンダーの手順書に従い、ドライブを 1 本ずつ交換します。`Get-StorageJob` で修復が完了し、`Get-VirtualDisk` が Healthy になってから、次へ進んでください。"
+change.how.guest_system:
+  en: "Have the application's vendor confirm the release, and take a backup. Upgrade or rebuild each VM in an agreed outage, and test the application."
+  ja: "アプリケーションの対応をベンダーに確認し、バックアップを取得します。合意した停止時間内に、各仮想マシンをアップグレードまたは再構築し、動作を確認してください。"
+change.how.memory: &resized
+  en: "Do it in an agreed outage, and change any replica too."
+  ja: "合意した停止時間内に実施し、レプリカがあれば同様に変更します。"
+change.how.processors: *resized
+change.how.disk_gb: *resized
+change.how.wishes.replica_authentication:
+  en: "First install any certificates and open the port. Let both sides accept both methods (`Set-VMReplicationServer -AllowedAuthenticationType CertificateAndKerberos`). Switch each VM with `Set-VMReplication`, and only then turn off the old method."
+  ja: "先に、必要な証明書のインストールとポートの開放を済ませます。両側で両方の方式を許可し (`Set-VMReplicationServer -AllowedAuthenticationType CertificateAndKerberos`)、`Set-VMReplication` で各仮想マシンを切り替えてから、以前の方式を無効にしてください。"
+change.witness:
+  en: "Do this while all hosts are up. If the cluster has a different witness, replace it by hand with `Set-ClusterQuorum`; the script then confirms it."
+  ja: "全ホストが稼働している状態で実施します。別のクォーラム監視が設定済みの場合は、`Set-ClusterQuorum` で手動で置き換え、スクリプトで結果を確認します。"
+change.move:
+  en: "Move the VMs to the shared storage"
+  ja: "共有ストレージへの仮想マシンの移動"
+change.move.text:
+  en: "Move the files of each VM to the new volumes with `Move-VMStorage`, one VM at a time and outside busy hours. Keep the old storage until all systems and their backups work."
+  ja: "`Move-VMStorage` で、仮想マシンのファイルを新しいボリュームへ移動します。繁忙時間帯を避け、1 台ずつ実施してください。以前のストレージは、全システムとバックアップの動作を確認するまで残します。"
+
+# One pass over the existing hosts.
+visit.in-turn:
+  en: "{title} (host by host)"
+  ja: "{title} (ホスト 1 台ずつ)"
+visit.title.upgrade:
+  en: "Upgrade from {start} to {end}"
+  ja: "{start}から{end}へアップグレード"
+visit.title.cluster:
+  en: "Prepare for the cluster"
+  ja: "クラスター化の準備"
+visit.title.storage:
+  en: "Connect the new storage"
+  ja: "新しいストレージへの接続"
+visit.hosts:
+  en: "Finish the numbered list on one host before you begin the next: {hosts}."
+  ja: "{hosts}の順に、1 台で番号付きの作業をすべて終えてから、次のホストに着手します。"
+visit.host:
+  en: "It concerns {hosts}."
+  ja: "対象は{hosts}です。"
+visit.before:
+  en: "Beforehand:"
+  ja: "事前の作業:"
+visit.versions:
+  en: "Check the configuration version of every VM and replica with `Get-VM`."
+  ja: "すべての仮想マシンとレプリカの構成バージョンを、`Get-VM` で確認する。"
+visit.room.unknown:
+  en: "Not all memory sizes are specified. Check that the other hosts can hold the VMs, and agree which to shut down if they cannot."
+  ja: "メモリ量に未指定のものがあります。残りのホストに仮想マシンが収まることを確認し、収まらない場合は、停止する仮想マシンを合意してください。"
+visit.room.short:
+  en: "**The other hosts cannot hold all VMs**, which have {needed} GB. Agree with the customer which VMs stay off meanwhile. As only whole VMs move, it may take more than this:"
+  ja: "**残りのホストには、全仮想マシン (計 {needed} GB) が収まりません**。作業中に停止しておく仮想マシンを、お客様と合意してください。移動は仮想マシン単位のため、次の量より多くの停止が必要になる場合があります。"
+visit.room.turn:
+  en: "{host}: first shut down VMs with at least {short} GB (the other hosts offer {offered} GB)"
+  ja: "{host}: 先に {short} GB 以上の仮想マシンを停止 (残りのホストの容量は {offered} GB)"
+visit.room.tight:
+  en: "The VMs have {needed} GB and the other hosts offer {offered} GB, but a large VM may find no host with enough room. Move the largest first, and agree which VM may be shut down."
+  ja: "仮想マシンは計 {needed} GB、残りのホストの容量は {offered} GB ですが、大きい仮想マシンの移動先が見つからないおそれがあります。大きいものから移動し、停止してよい仮想マシンも合意しておきます。"
+visit.room.enough:
+  en: "The VMs have {needed} GB and fit on the other hosts, which offer {offered} GB."
+  ja: "仮想マシン (計 {needed} GB) は、残りのホスト (容量 {offered} GB) に収まります。"
+visit.healthy:
+  en: "Check that all nodes are up (`Get-ClusterNode`), that any witness is online, and that no backup or update is running."
+  ja: "全ノードが稼働し (`Get-ClusterNode`)、クォーラム監視があればオンラインで、バックアップや更新が実行中でないことを確認します。"
+visit.healthy.s2d:
+  en: "Check that all nodes are up (`Get-ClusterNode`), that any witness is online, and that no backup or update is running. `Get-VirtualDisk` must show every volume as Healthy."
+  ja: "全ノードが稼働し (`Get-ClusterNode`)、クォーラム監視があればオンラインで、バックアップや更新が実行中でないことを確認します。`Get-VirtualDisk` で、全ボリュームが Healthy である必要があります。"
+visit.drain:
+  en: "Shut down any VM that cannot move, in an agreed outage. Drain the host with `Suspend-ClusterNode -Drain -Wait`."
+  ja: "移動できない仮想マシンがあれば、合意した停止時間内に停止します。`Suspend-ClusterNode -Drain -Wait` でホストをドレインします。"
+visit.stop:
+  en: "**All VMs on this host stop.** Shut them down in an agreed outage."
+  ja: "**このホストの仮想マシンはすべて停止します**。合意した停止時間内にシャットダウンしてください。"
+visit.move:
+  en: "Move the VMs to another host, or shut them down in an agreed outage. If the host is a cluster node already, drain it, and resume it at the end."
+  ja: "仮想マシンを別のホストへ移動するか、合意した停止時間内にシャットダウンします。すでにクラスターのノードである場合は、ドレインし、作業後に再開します。"
+visit.no-recovery:
+  en: "Agree the time: while this host is down, its replicas are not updated and cannot be started. Check that the primary side has space for the waiting changes."
+  ja: "停止中は、このホストのレプリカが更新されず、起動もできないため、作業時間を合意します。未転送の変更を保持する空き容量が、複製元にあることも確認します。"
+visit.off:
+  en: "Make all changes to this host now, shutting it down for any hardware."
+  ja: "このホストへの変更をまとめて実施します。ハードウェアの作業は、シャットダウンしてから行います。"
+visit.on:
+  en: "Start the host, and check that it shows the changes."
+  ja: "ホストを起動し、変更が反映されたことを確認します。"
+visit.drives:
+  en: "Added drives must be empty. The pool claims them by itself; check that with `Get-PhysicalDisk`."
+  ja: "追加するドライブは空である必要があります。プールには自動的に追加されるため、`Get-PhysicalDisk` で確認します。"
+visit.in-place:
+  en: "Back up the host, and upgrade it in place to {release}. Install the updates, and check drivers and virtual switches. Leave the configuration version of the VMs as it is."
+  ja: "ホストをバックアップし、{release}へインプレース アップグレードします。更新プログラムを適用し、ドライバーと仮想スイッチを確認します。仮想マシンの構成バージョンは変更しません。"
+visit.reinstall:
+  en: "Setup cannot upgrade this far in place. Back up the host and its VMs, install {release} anew with the same virtual switches, and bring the VMs back. Test that with one VM first."
+  ja: "このバージョン間では、インプレース アップグレードができません。ホストと仮想マシンをバックアップして{release}を新規にインストールし、同じ仮想スイッチを作成して仮想マシンを戻します。事前に仮想マシン 1 台で検証してください。"
+visit.roll:
+  en: "Upgrade the host in place to {release}, and install the updates. Or evict it (`Remove-ClusterNode`), reinstall it with the same name and virtual switches, and add it from a node with the newer release (`Add-ClusterNode`). Leave the configuration version of the VMs as it is."
+  ja: "ホストを{release}へインプレース アップグレードし、更新プログラムを適用します。または、クラスターから削除 (`Remove-ClusterNode`) し、同じ名前と仮想スイッチで新規にインストールして、新しいバージョンのノードから追加します (`Add-ClusterNode`)。仮想マシンの構成バージョンは変更しません。"
+visit.roll-anew:
+  en: "Evict the host (`Remove-ClusterNode`), and install {release} anew with the same name and virtual switches. Add it from a node with the newer release (`Add-ClusterNode`). Leave the configuration version of the VMs as it is."
+  ja: "ホストをクラスターから削除 (`Remove-ClusterNode`) し、同じ名前と仮想スイッチで{release}を新規にインストールします。新しいバージョンのノードから追加します (`Add-ClusterNode`)。仮想マシンの構成バージョンは変更しません。"
+visit.run-and-restart:
+  en: "Run {command}, and restart the host if it asks for that."
+  ja: "{command}を実行し、再起動を求められたら再起動します。"
+visit.ports:
+  en: "Cable and name the added or changed ports as in the parameter sheet, and set their VLANs on the physical switches. At the console, give them their teams and addresses. Keep the names of the virtual switches."
+  ja: "追加または変更するポートを、パラメーターシートに従って配線して名前を付け、物理スイッチに VLAN を設定します。チーミングと IP アドレスは、コンソールで設定します。仮想スイッチの名前は変更しないでください。"
+visit.ports.script:
+  en: "To do that by script, preview {command} with `-WhatIf`. Run it only if it would change nothing but these ports; otherwise configure them by hand."
+  ja: "スクリプトで設定する場合は、{command}に `-WhatIf` を付けて変更内容を確認します。対象のポートだけが変更される場合に限り実行し、それ以外は手作業で設定します。"
+visit.iscsi:
+  en: "Connect the iSCSI paths with {command}. Remove an old path only once the new ones work (`mpclaim -s -d`)."
+  ja: "{command}で iSCSI のパスを接続します。以前のパスは、新しいパスの動作を確認 (`mpclaim -s -d`) してから削除します。"
+visit.resume:
+  en: "If the host is paused, resume it with `Resume-ClusterNode -Failback Immediate`. Start the VMs that were shut down, unless the next host needs them off."
+  ja: "ホストが一時停止中であれば、`Resume-ClusterNode -Failback Immediate` で再開します。停止した仮想マシンは、次のホストの作業でも停止が必要なものを除いて起動します。"
+visit.resume-by-hand:
+  en: "Resume the host with `Resume-ClusterNode`, and move its VMs back."
+  ja: "`Resume-ClusterNode` でホストを再開し、仮想マシンを戻します。"
+visit.repair:
+  en: "**Wait for the repair**, until `Get-StorageJob` shows no running job and `Get-VirtualDisk` shows every volume as Healthy."
+  ja: "**修復の完了を待ちます**。`Get-StorageJob` で実行中のジョブがなくなり、`Get-VirtualDisk` で全ボリュームが Healthy になることを確認します。"
+visit.resync:
+  en: "**Wait until the storage is synchronized**, by the procedure of its product."
+  ja: "**ストレージの同期の完了を待ちます**。確認方法は、製品の手順に従います。"
+visit.migrate:
+  en: "Live-migrate a test VM to this host and back."
+  ja: "試験用の仮想マシンで、このホストとの間の両方向のライブ マイグレーションを確認します。"
+visit.start:
+  en: "Start the VMs or move them back, and check each system."
+  ja: "仮想マシンを起動するか元のホストへ戻し、各システムの動作を確認します。"
+visit.replication:
+  en: "Where replication runs, wait until `Measure-VMReplication` shows Normal. Resume it with `Resume-VMReplication` if it has stopped."
+  ja: "レプリケーションを行っている場合は、`Measure-VMReplication` が Normal になるまで待ちます。中断していれば、`Resume-VMReplication` で再開します。"
+visit.other-replication:
+  en: "Where replication runs, wait until it has caught up."
+  ja: "レプリケーションを行っている場合は、遅れが解消するまで待ちます。"
+visit.cluster-networks:
+  en: "After the last host, compare the roles of the cluster networks by {command} with `-WhatIf`, and set those of any new network. Then validate the cluster again with `Test-Cluster`, without the storage tests."
+  ja: "全ホストの完了後、{command}に `-WhatIf` を付けてクラスター ネットワークの役割を照合し、新しいネットワークには役割を設定します。その後、記憶域のテストを除いて、`Test-Cluster` でクラスターを再検証します。"
+
+# Added hosts.
+added.mount:
+  en: "Add hosts"
+  ja: "ホストの増設"
+added.mount.text:
+  en: "Mount the added hardware, and turn on virtualization in its firmware. Match the drivers, firmware and updates of the existing hosts."
+  ja: "増設する機器を設置し、ファームウェアで仮想化支援機能を有効にします。ドライバー、ファームウェア、更新プログラムは、既存のホストにそろえてください。"
+added.only:
+  en: "**Only on the added hosts**, also where the text speaks of every host."
+  ja: "**対象は、追加するホストだけです**。本文に「全ホスト」とある場合も同様です。"
+added.switch-names:
+  en: "The virtual switches need the same names as on the existing hosts, or VMs cannot move. First compare `Get-VMSwitch` there with `values.json`, and adapt the file."
+  ja: "仮想スイッチの名前が既存のホストと異なると、仮想マシンを移動できません。先に既存のホストの `Get-VMSwitch` と `values.json` を照合し、ファイル側を合わせてください。"
+added.luns:
+  en: "Present the LUNs"
+  ja: "LUN の割り当て"
+added.luns.text:
+  en: "Present the cluster's LUNs to the added hosts, by masking or zoning. **They hold the running VMs: leave them offline there, and never initialise or format them.**"
+  ja: "マスキングまたはゾーニングで、クラスターの LUN を追加ホストに割り当てます。**稼働中の仮想マシンが格納されているため、追加ホストではオフラインのままにし、初期化やフォーマットはしないでください**。"
+added.join:
+  en: "Validate and join the cluster"
+  ja: "検証とクラスターへの参加"
+added.join.text:
+  en: "Work on an existing node, outside busy hours."
+  ja: "繁忙時間帯を避け、既存のノードで実施します。"
+added.join.validate:
+  en: "Validate all hosts together, correct every failure, and keep the report."
+  ja: "全ホストをまとめて検証し、不合格の項目をすべて解消して、レポートを保管します。"
+added.join.disks:
+  en: "The storage tests pass over disks in use, so present a spare LUN for them. Never add `-Force` with `-Disk`, which takes disks offline."
+  ja: "使用中のディスクは記憶域のテストの対象外となるため、予備の LUN を割り当てておきます。`-Disk` と `-Force` の併用は、ディスクがオフラインになるため禁止です。"
+added.join.s2d:
+  en: "`Test-Cluster -List` shows the names of the categories in the language of Windows."
+  ja: "カテゴリの名前は Windows の言語によって異なるため、`Test-Cluster -List` で確認します。"
+added.join.room:
+  en: "Put each added host into the fault domain of its location first (`New-ClusterFaultDomain`, `Set-ClusterFaultDomain`)."
+  ja: "先に、追加ホストを設置場所の障害ドメインに登録します (`New-ClusterFaultDomain`、`Set-ClusterFaultDomain`)。"
+added.join.add:
+  en: "Add the hosts to the cluster."
+  ja: "ホストをクラスターに追加します。"
+added.join.pool:
+  en: "The pool claims their drives by itself. Wait until `Get-StorageJob` shows no running job. Existing volumes keep their resiliency."
+  ja: "ドライブは自動的にプールに追加されます。`Get-StorageJob` で実行中のジョブがなくなるまで待ちます。既存のボリュームの回復性は変わりません。"
+added.join.check:
+  en: "Check `Get-ClusterNode` and `Get-ClusterQuorum`, and live-migrate a test VM there and back. Include the hosts in backup and monitoring."
+  ja: "`Get-ClusterNode` と `Get-ClusterQuorum` を確認し、試験用の仮想マシンで両方向のライブ マイグレーションを確認します。バックアップと運用管理の対象にも追加します。"
+
+# Upgrades.
+upgrade.path:
+  en: "It takes several passes: {path}. Have the vendors confirm servers, drivers and storage for each release."
+  ja: "アップグレードは、{path}の順に段階的に行います。サーバー、ドライバー、ストレージが各バージョンに対応していることを、ベンダーに確認してください。"
+upgrade.level:
+  en: "Raise the functional level to {release}"
+  ja: "機能レベルを{release}に更新"
+upgrade.level.text:
+  en: "**This cannot be undone.**"
+  ja: "**この操作は元に戻せません**。"
+upgrade.updating:
+  en: "If you disabled Cluster-Aware Updating, enable it again (`Enable-CauClusterRole`)."
+  ja: "クラスター対応更新を無効にした場合は、再び有効にします (`Enable-CauClusterRole`)。"
+upgrade.test:
+  en: "Test failover after the upgrade"
+  ja: "アップグレード後のテスト フェールオーバー"
+upgrade.test.text:
+  en: "Go on only when the replicas of these systems start and work in an isolated network: {names}."
+  ja: "{names}のレプリカを隔離したネットワークで起動し、動作を確認してから次へ進みます。"
+upgrade.test.hyper-v:
+  en: "At the replica side, run `Start-VMFailover -AsTest`, start the test VM, and finish with `Stop-VMFailover`."
+  ja: "レプリカ側で `Start-VMFailover -AsTest` を実行してテスト用の仮想マシンを起動し、`Stop-VMFailover` で終了します。"
+upgrade.test.other:
+  en: "With another product, use its test failover."
+  ja: "ほかの製品で複製している場合は、その製品のテスト フェールオーバーを使用します。"
+upgrade.version:
+  en: "Raise the configuration version of the VMs"
+  ja: "仮想マシンの構成バージョンの更新"
+upgrade.version.text:
+  en: "**This cannot be undone**, and the VM no longer starts on earlier releases. In an agreed outage, back up each VM, shut it down and run `Update-VMVersion`."
+  ja: "**この操作は元に戻せず**、以前のバージョンのホストでは起動できなくなります。合意した停止時間内に、各仮想マシンをバックアップして停止し、`Update-VMVersion` を実行します。"
+upgrade.version.except:
+  en: "**Leave out {names}**, whose copies must start on older hosts."
+  ja: "**{names}は対象外です**。コピーを古いバージョンのホストで起動する必要があるためです。"
+upgrade.version.replicas:
+  en: "Begin with one replicated VM, and repeat its test failover before you raise the others."
+  ja: "複製している仮想マシン 1 台で先に実施し、テスト フェールオーバーを再度確認してから、残りを更新してください。"
+upgrade.keep:
+  en: "Keep the configuration version of the VMs"
+  ja: "仮想マシンの構成バージョンの維持"
+upgrade.keep.text:
+  en: "**Do not raise it.** Replicas must be able to start on the hosts at the other side, and must keep the version of their originals."
+  ja: "**構成バージョンは更新しないでください**。レプリカは、複製元と同じ構成バージョンのまま、複製先のホストで起動できる必要があります。"
