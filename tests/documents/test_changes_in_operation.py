@@ -157,6 +157,25 @@ def test_recovery_hosts_are_upgraded_first_and_the_version_of_the_vms_last():
     assert plan_of(advice).count("Update-VMVersion") == 1
 
 
+def test_a_cluster_too_old_to_roll_keeps_its_recovery_host_until_the_vms_have_moved():
+    text = work_of(estate(upgrade(2012), upgrade(2012)))
+    steps = ("may be unable to start", "migrate the VMs", "Barn: Upgrade", "-AsTest")
+    assert_in_order(text, *steps, "Update-VMVersion")
+
+
+def test_an_upgrade_from_an_unknown_release_is_tested_too():
+    text = work_of(estate(upgrade("unknown"), upgrade(2022)))
+    assert_in_order(text, "Barn: Upgrade", "one release at a time", "-AsTest", "Update-VMVersion")
+
+
+@pytest.mark.parametrize("today", [{}, {"clusters": {"plan": "general: 2"}}])
+def test_a_cluster_that_a_change_adds_to_an_existing_site_is_built(today):
+    planned = {"host_count": 5, "clusters": {"plan": "general: 3; DMZ: 2"}}
+    text = work_of(estate(today | {"planned": planned}))
+    assert re.findall(r"New-HostCluster.ps1 -Site (.*)", text) == ["'Mill-DMZ'"]
+    assert "Add-ClusterNode -Name '<HV-03>'" in text
+
+
 def test_only_vms_without_a_replica_on_older_hosts_are_raised():
     assert "Keep the configuration version" in work_of(estate(upgrade(2022), {}))
     assert "**Leave out App0**" in work_of(estate(upgrade(2022), {}, more=[{"name": "Local"}]))

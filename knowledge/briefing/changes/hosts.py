@@ -97,6 +97,9 @@ def host_changes(blueprint: Blueprint, cluster: Cluster) -> HostChanges:
     today = cluster_before_planned_changes(blueprint, cluster).hosts or 1
     if plan:
         today = plan[cluster.position].hosts
+    elif plan is not None:
+        count = blueprint.planned.get(AnswerKey("site", cluster.site, "host_count"))
+        today = count.today if count and isinstance(count.today, int) else today
     has_new_storage = (
         cluster.clustered and "storage" not in blueprint.terms.for_site(cluster.site).owned
     )
@@ -147,18 +150,22 @@ def _is_made_in_each_host(blueprint: Blueprint, cluster: Cluster, question: str)
         return not cluster.clustered and not cluster.storage.array_kind
     if question == CLUSTERS:
         today = _clusters_of_today(blueprint, cluster)
-        return _figures_of_host(today or (), cluster) != _figures_of_host(cluster.plan, cluster)
+        figures = _figures_of_host(cluster.plan, cluster)
+        return bool(today and _figures_of_host(today, cluster) != figures)
     if question == "s2d.drives":
         return cluster.storage.kind == "s2d"
     return question in _IN_EACH_HOST or question.startswith(_NETWORKS)
 
 
 def _clusters_of_today(blueprint: Blueprint, cluster: Cluster) -> Plan | None:
-    """Return the clusters that the site has today; None unless a change to them is planned."""
+    """Return the clusters that the site has today; None unless a change to them is planned.
+
+    The result is empty if its hosts are not divided yet.
+    """
     change = blueprint.planned.get(AnswerKey("site", cluster.site, CLUSTERS))
-    if change is None or change.today is None:
+    if change is None:
         return None
-    return fill_missing_sizes_from_group(parse_cluster_plan(str(change.today)))
+    return fill_missing_sizes_from_group(parse_cluster_plan(str(change.today or "")))
 
 
 def _figures_of_host(plan: Plan, cluster: Cluster) -> Mapping[str, int]:
@@ -168,9 +175,9 @@ def _figures_of_host(plan: Plan, cluster: Cluster) -> Mapping[str, int]:
 
 def _host_memory_gb_of_today(design: Design, blueprint: Blueprint, cluster: Cluster) -> int | None:
     site, plan = design.site(cluster.site), _clusters_of_today(blueprint, cluster)
-    listed = plan or cluster.plan
+    listed = cluster.plan if plan is None else plan
     memory = listed[cluster.position].memory_gb if listed else None
-    if not memory and (plan or not site.today.keys().isdisjoint(MEMORY_QUESTIONS)):
+    if not memory and (plan is not None or not site.today.keys().isdisjoint(MEMORY_QUESTIONS)):
         answers: Mapping[str, Value] = with_derived_memory_for_vms(answers_of_today(site))
         memory = stated_host_memory_gb(answers, FOR_MACHINES)
     elif not memory:

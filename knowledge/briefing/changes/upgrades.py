@@ -10,7 +10,7 @@ from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
 from knowledge.briefing.changes.hosts import host_changes, is_in_operation
 from knowledge.briefing.lifecycles import upgrade_releases
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Role
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Cluster, Role
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.tables.upgrade_paths import in_place_upgrade_paths, releases_on_upgrade_path
@@ -86,6 +86,26 @@ def upgrade_rounds(advice: Advice) -> dict[str, tuple[Round, ...]]:
     return rounds
 
 
+def final_releases(advice: Advice) -> dict[str, str]:
+    """Return the release that each upgraded cluster reaches, also from one that nobody knows."""
+    blueprint, releases = blueprint_of(advice), {}
+    for cluster in clusters_in_order_of_change(blueprint):
+        start, end = upgrade_releases(advice, cluster.site) or ("", "")
+        change = blueprint.planned.get(AnswerKey("site", cluster.site, "host_release"))
+        if start != end:
+            releases[cluster.name] = end
+        elif change and change.today is None:
+            releases[cluster.name] = str(change.value)
+    return releases
+
+
+def is_replaced(advice: Advice, cluster: Cluster) -> bool:
+    """Return whether a cluster is too old for a rolling upgrade, so that its VMs are migrated."""
+    start, end = upgrade_releases(advice, cluster.site) or ("", "")
+    is_old = start in HOST_RELEASES and start != end and _is_older(start, _release(ROLLING))
+    return is_old and host_changes(blueprint_of(advice), cluster).is_clustered_today
+
+
 def stopover_releases(advice: Advice) -> dict[str, str]:
     """Return the clusters whose VMs are raised on the way, each with the release it has by then.
 
@@ -136,10 +156,9 @@ def workloads_copied_to_older_hosts(
 def _whole_upgrades(advice: Advice, blueprint: Blueprint) -> Iterator[tuple[str, Round]]:
     for cluster in clusters_in_order_of_change(blueprint):
         start, end = upgrade_releases(advice, cluster.site) or ("", "")
-        if start in HOST_RELEASES and releases_on_upgrade_path(start, end):
-            rolls = host_changes(blueprint, cluster).is_clustered_today
-            if not (rolls and _is_older(start, _release(ROLLING))):
-                yield cluster.name, Round(start, end)
+        is_upgraded = start in HOST_RELEASES and releases_on_upgrade_path(start, end)
+        if is_upgraded and not is_replaced(advice, cluster):
+            yield cluster.name, Round(start, end)
 
 
 def _senders(blueprint: Blueprint, cluster: Cluster) -> set[str]:

@@ -69,6 +69,10 @@ change.how.replica_mbps:
 change.how.volume_gb:
   en: "Extend the storage first, then the volumes on it, while all hosts are up and no repair is running."
   ja: "全ホストが稼働し、修復処理が動いていない状態で、ストレージ、ボリュームの順に拡張します。"
+change.how.host_release: &release
+  en: "A cluster from 2012 R2 on is upgraded host by host and one release at a time; an older one is replaced. **Replicas may be unable to start until both sides are upgraded**, so keep a verified backup off site. Raise no configuration version yet."
+  ja: "2012 R2 以降のクラスターは、ホスト 1 台ずつ、1 世代ずつアップグレードします。それより前のクラスターは新規に構築します。**両側の移行が終わるまで、レプリカを起動できない場合があります**。検証済みのバックアップを遠隔地に保管してください。構成バージョンは、まだ更新しません。"
+change.how.upgrade_to: *release
 change.how.host_count:
   en: "Check first that the remaining hosts can hold the VMs and their data. Empty each host before you remove it, one at a time."
   ja: "残るホストに仮想マシンとデータが収まることを、先に確認します。ホストは、1 台ずつ空にしてから取り外してください。"

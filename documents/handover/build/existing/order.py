@@ -21,11 +21,12 @@ from knowledge.briefing.changes.hosts import host_changes, is_in_operation
 from knowledge.briefing.changes.upgrades import (
     Round,
     clusters_in_order_of_change,
+    final_releases,
+    is_replaced,
     stopover_releases,
     upgrade_rounds,
 )
 from knowledge.briefing.changes.workloads import gains_copy
-from knowledge.briefing.lifecycles import upgrade_releases
 from knowledge.estate.assessment.ordering.installation import new_parts_at
 from knowledge.estate.blueprint.model import AnswerKey, Blueprint
 from knowledge.estate.blueprint.parts import PartKind
@@ -66,12 +67,7 @@ class _Changes:
         ]
         self.hosts = {one: host_changes(self.blueprint, one.cluster) for one in self.running}
         self.rounds = upgrade_rounds(self.context.advice)
-        self.releases = {
-            cluster.cluster.name: releases[1]
-            for cluster in self.running
-            if (releases := upgrade_releases(self.context.advice, cluster.site))
-            and releases[0] != releases[1]
-        }
+        self.releases = final_releases(self.context.advice)
         made_in_hosts = {key for cluster in self.running for key in self._keys_of_hosts(cluster)}
         self.planned = [
             change
@@ -81,7 +77,9 @@ class _Changes:
 
     def all_steps(self) -> list[Entry]:
         changes = [*self._groundwork(), *self._early_rounds()]
-        for cluster in self.running:
+        # The replicas of a replaced cluster are too old for upgraded recovery hosts.
+        advice = self.context.advice
+        for cluster in sorted(self.running, key=lambda one: not is_replaced(advice, one.cluster)):
             changes += self._hosts_and_cluster(cluster)
         changes += self._planned(lambda change: change.key.entity == "site")
         changes += self._planned(lambda change: change.key.entity == "workload")
