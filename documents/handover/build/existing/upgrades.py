@@ -13,7 +13,7 @@ from knowledge.briefing.changes.upgrades import (
     Round,
     workloads_copied_to_older_hosts,
 )
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Workload
+from knowledge.estate.blueprint.model import Workload
 from knowledge.guidance import guidance
 from knowledge.text.releases import windows_release_name
 
@@ -55,11 +55,12 @@ def trial_failover_steps(cluster: ClusterValues, upgraded: Mapping[str, str]) ->
     context = cluster.context
     workloads = [workload for workload in cluster.workloads if _is_touched(workload, upgraded)]
     if workloads:
-        kinds = {workload.copy.kind if workload.copy else "" for workload in workloads}
+        scripted = {workload.name for workload, _ in cluster.replication.copies}
+        tested = dict.fromkeys(workload.name for workload in workloads)
         keys = ["text"]
-        keys += ["hyper-v"] if HYPER_V_REPLICA in kinds else []
-        keys += ["other"] if kinds - {HYPER_V_REPLICA} else []
-        names = context.escape_and_join_names(dict.fromkeys(one.name for one in workloads))
+        keys += ["hyper-v"] if tested.keys() & scripted else []
+        keys += ["other"] if tested.keys() - scripted else []
+        names = context.escape_and_join_names(tested)
         text = context.join_sentences(
             context.text(f"handover.upgrade.test.{key}", names=names) for key in keys
         )
