@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
-from textwrap import indent
 from typing import NamedTuple
 
 from documents.handover.build.parameters import FILL_IN, Parameters
@@ -15,7 +14,7 @@ from documents.handover.build.steps import powershell_string_literal
 from documents.handover.runbook.procedures import BY_PRODUCT, FOREST_RECOVERY, Step, procedure_id
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
-from documents.writing.markdown import escape, visible_single_line
+from documents.writing.markdown import escape, numbered, visible_single_line
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep, copy_kinds_by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.estate.assessment.failures.ways import Incident
@@ -54,14 +53,6 @@ def routes_of(briefing: Briefing, workload: Workload) -> Iterator[Route]:
         yield Route("backup-restore", home, home)
 
 
-def numbered(steps: Sequence[str]) -> str:
-    """Return a numbered Markdown list whose entries may have several blocks."""
-    return "\n".join(
-        f"{number}. {indent(step, ' ' * len(f'{number}. ')).lstrip()}"
-        for number, step in enumerate(steps, 1)
-    )
-
-
 class RouteWriter:
     """Writes the steps of one route for the workloads that take it."""
 
@@ -94,9 +85,16 @@ class RouteWriter:
 
     def step_list(self, steps: Sequence[Step]) -> str:
         """Return the steps as a numbered list."""
-        in_domain = not self.ends["source"].workgroup
-        needed = (step for step in steps if in_domain or not step.is_for_domain_hosts)
-        return numbered(["\n".join(self._step_lines(step)) for step in needed])
+        return numbered(self.step_texts(steps))
+
+    def step_texts(self, steps: Sequence[Step]) -> list[str]:
+        """Return each step that applies to this route, with its commands."""
+        return ["\n".join(self._step_lines(step)) for step in steps if self._applies(step)]
+
+    def _applies(self, step: Step) -> bool:
+        if step.needs_earlier_points:
+            return any(workload.copy and workload.copy.history_hours for workload in self.workloads)
+        return not (step.is_for_domain_hosts and self.ends["source"].workgroup)
 
     def _step_lines(self, step: Step) -> Iterator[str]:
         places = {end: escape(self._place(end)) for end in self.ends}
