@@ -17,6 +17,7 @@ from knowledge.reasoning.explain.obstacles import Obstacle
 from knowledge.search.changes import Change, Point
 from knowledge.search.cures import Cure
 from knowledge.search.differences import Difference
+from knowledge.search.what_if.refusals import topic_of_obstacle
 from knowledge.tables.choices import Recommendation
 
 Edit = tuple[Point, Value | None]
@@ -24,6 +25,8 @@ Edit = tuple[Point, Value | None]
 ACCEPT = "accept"
 """The choice of living with a miss, an open question or a risk."""
 CURED_TOPICS = ("refused", "missed")
+NO_COPY = ("second_copy", "")
+"""The obstacle of a system that has no acceptable copy for the loss of its site."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -206,6 +209,12 @@ class Fault(Decision):
         names = self.workloads if obstacle.subject == "workload" else self.sites
         return isinstance(self, Refused) and obstacle.name in names
 
+    def has_to_remove(self, obstacle: Obstacle) -> bool:
+        """Tell whether an obstacle is for this fault's fix, and not for a later step."""
+        lacks_copy = (topic_of_obstacle(obstacle), obstacle.option) == NO_COPY
+        waits = lacks_copy and isinstance(self, Refused) and self.leaves_copy_to_later_step
+        return self.is_about(obstacle) and not waits
+
 
 @dataclass(frozen=True, kw_only=True)
 class Refused(Fault):
@@ -222,6 +231,12 @@ class Refused(Fault):
     def is_for_missed_target(self) -> bool:
         """Whether nothing that was asked for is refused, but no method meets a requirement."""
         return not self.sites and not any(option for _, option in self.obstacles)
+
+    @property
+    def leaves_copy_to_later_step(self) -> bool:
+        """Whether the systems also lack a way to survive their site, which is another cause."""
+        topics = {topic for topic, option in self.obstacles if option}
+        return NO_COPY in self.obstacles and bool(topics) and NO_COPY[0] not in topics
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -290,6 +290,8 @@ def _changes_to_host_platform(
     if Cause.CLUSTER_STOPS in causes:
         if cluster.existing and cluster.witness is None:
             on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
+            if not on_disk and blueprint.sites[cluster.site].reaches_azure:
+                yield site_change(cluster, "wishes.witness", "cloud")
             yield site_change(cluster, "wishes.witness", "disk" if on_disk else "file-share")
         any_witness = site_change(cluster, "wishes.witness", "none")
         yield site_change(cluster, "witness.share", "outside") | any_witness

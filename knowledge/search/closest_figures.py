@@ -8,11 +8,10 @@ from typing import NamedTuple
 
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.failures.timing import TAKEOVER, replica_outage_and_data_loss
+from knowledge.estate.assessment.failures.timing import replica_outage_and_data_loss
 from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA
 from knowledge.estate.planning.workloads import question_id_for_limit
-from knowledge.guidance import figure
 from knowledge.search.candidate_changes import achievable_limit
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, Point
@@ -29,17 +28,6 @@ class ClosestTargets(NamedTuple):
     method: Method
     limit: int
     relaxed: tuple[Change, ...]
-
-
-def is_beyond_every_method(advice: Advice, row: Row) -> bool:
-    """Tell whether a target is shorter than any failover, or than the specified distances allow."""
-    if row.measure is Measure.RTO and row.event is not Event.MAINTENANCE:
-        return (row.required or 0) < figure(TAKEOVER, "shortest_s")
-    if (row.event, row.measure, row.required) != (Event.SITE, Measure.RPO, 0) or row.one_location:
-        return False
-    design, home = advice.design, assessment_of(advice).blueprint.workloads[row.workload].site
-    links = [design.link(home, site.name) for site in design.sites if site.name != home]
-    return {link.answers.get("round_trip") for link in links} == {"more"}
 
 
 def change_relaxing_limit(row: Row, limit: int) -> Change:

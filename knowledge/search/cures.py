@@ -32,7 +32,6 @@ from knowledge.search.closest_figures import (
     ClosestTargets,
     change_relaxing_limit,
     closest_targets,
-    is_beyond_every_method,
 )
 from knowledge.search.cure_goal import ROW_KEY, Goal
 from knowledge.search.cure_trials import Cure as Cure
@@ -51,6 +50,7 @@ from knowledge.search.trials import (
     MISSED,
     advice_after,
 )
+from knowledge.search.unreachable_targets import is_beyond_every_method
 from knowledge.search.weakening import (
     requirement_key,
 )

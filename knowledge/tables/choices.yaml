@@ -111,7 +111,7 @@
   kept_by: declined
 
 # Answers that may remove a finding that refuses the design. They are offered only if a trial shows that they do.
-# For guests, `latest` is the release of their hosts while that is supported.
+# For guests, `latest` is the release of their hosts while that is supported (briefing/choices/releases.py has the rest).
 - findings: [new-hosts-out-of-support, hosts-out-of-support, no-shared-gpu-before-2025, storage-replica-missing, s2d-over-two-places,
              dedup-not-on-csv, csv-not-encryptable, virtualization-mode-not-before-2022, no-start-without-controller, hosts-out-of-support-until-moved]
   way_out: {host_release: latest}

@@ -113,6 +113,7 @@ protect.site-loss: {en: "Protect {who} against a disaster with {method}.", ja: "
 protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害対策に{method}を使用し、復旧先は{site}とする。"}
 loses: {en: "{who} would no longer be protected by {methods} in this design.", ja: "{who}は{methods}の保護対象から外れる。"}
 measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}
+upgrade-first: {en: "Upgrade {sites} first, so that the replicas can still start.", ja: "レプリカを起動できる状態を保つため、{sites}を先にアップグレードする。"}
 upgrade-work: {en: "The order excludes this work, rebuilding where no upgrade exists, application compatibility tests and unlisted product licences.", ja: "この作業、アップグレードできない場合の再構築、アプリケーションの互換性確認、一覧にない製品ライセンスは、調達品に含まない。"}
 two-layers: {en: "We discourage a guest cluster on a host cluster.", ja: "ホスト クラスター上のゲスト クラスターは、本来は推奨しない。"}
 two-layers.rto: {en: "Without it, an RTO of {time} can be met when a host fails.", ja: "使用しない場合、ホスト障害時に達成できる RTO は{time}である。"}

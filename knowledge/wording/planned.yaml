@@ -59,6 +59,7 @@ done.sql_edition: {en: "the SQL Server edition of {who} is changed {change}", ja
 # A fact that a fix presumes cannot be changed, only confirmed.
 task.fact: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
 done.fact: {en: "it is confirmed that {fact}", ja: "{fact}と確認する"}
+fact.trust.same-domain: {en: "{who} may share one domain", ja: "{who}を 1 つのドメインに統合できる"}
 fact.stateful.no: {en: "{who} is stateless", ja: "{who}がステートレスである"}
 fact.cluster_aware.yes: {en: "{who} supports failover clustering", ja: "{who}がフェールオーバー クラスターに対応している"}
 fact.cluster_aware.generic: {en: "{who} can run as a generic clustered service", ja: "{who}を汎用サービスとしてクラスター化できる"}

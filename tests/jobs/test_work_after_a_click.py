@@ -73,7 +73,7 @@ def test_another_answer_is_no_title():
 
 @pytest.mark.sweep
 def test_the_page_keeps_its_plan_when_the_customer_is_named():
-    at = opened("en", faulty(HEALTH_CHECK), "documents", answers=False, parts=["cover"])
+    at = opened("en", faulty(HEALTH_CHECK), "hand-over", answers=False, parts=["cover"])
     plan = plan_of(at.session_state["advice"])
     (field,) = (field for field in at.text_input if "customer" in field.key)
     field.set_value("Contoso").run()

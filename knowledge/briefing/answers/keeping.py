@@ -9,9 +9,11 @@ from facts.design import Design
 from facts.sections.own_words import OwnWords
 from facts.title_block import with_title_block_of
 from knowledge.advice import Advice
+from knowledge.briefing.choices.guest_clusters import records_keeping_guest_clusters
 from knowledge.briefing.choices.outcomes import ChoiceEffect
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.decisions import known_customer_decisions
+from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.planning import ids_of_accepted_misses, known_fixes_of
 from knowledge.estate.assessment.answered_conditions import asked_conditions
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -47,6 +49,9 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     joins_sites = advice_on_stated_sites(advice) is not advice
     if not only_adds or (joins_sites and change is ChangeOfWords.KEPT_CHOICE):
         return None
+    was, now = map(records_keeping_guest_clusters, (advice.design.own_words, words))
+    if was != now and causes_of(advice):
+        return None  # the plan now builds around that guest cluster
     held_before = {own for reply in earlier.values() for own in reply.held}
     new_holds = words.holding_only(lambda own: own not in held_before)
     holds_more = any(reply.held for reply in new_holds.replies.values())
@@ -65,10 +70,10 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     heir = advice_with_words_of(advice, replace(advice.design, own_words=words))
     inherit_results(heir, advice, change, is_valid)
     assessment = assessment_of(advice)
-    was, now = (
+    asked, now_asked = (
         [*asked_conditions(own, assessment.rows, assessment.unchecked)] for own in (advice, heir)
     )
-    return heir if was == now else None
+    return heir if asked == now_asked else None
 
 
 def _change_between(earlier: OwnWords, later: OwnWords) -> ChangeOfWords:

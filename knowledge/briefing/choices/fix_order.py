@@ -7,6 +7,8 @@ from enum import IntEnum
 from math import log1p
 from typing import NamedTuple
 
+from knowledge.advice import Advice
+from knowledge.briefing.choices.guest_clusters import dropped_guest_clusters
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -57,7 +59,7 @@ class _Rank(NamedTuple):
 
 def _rank_of(fix: Choice) -> _Rank:
     before, after, changed = fix.trial.before, fix.trial.after, fix.changed_answers
-    flaws = flaws_of(after)
+    flaws, dropped = flaws_of(after), dropped_guest_clusters(fix)
     conceded = [at for at in changed if at.question_definition.change == "requirement"]
     limits = [
         (answer_at(after, at).value, answer_at(before, at).value)
@@ -81,11 +83,14 @@ def _rank_of(fix: Choice) -> _Rank:
         multiplies_hosts=_multiplies_hosts(fix),
         missed_unproven_and_ending=(_count_misses_left(fix), flaws.unproven, flaws.ending_releases),
         drops_specified_protection=any(
-            (at.question, own) in _UNPROTECTED for at, own in fix.changes
+            (at.question, value) in _UNPROTECTED and at.label not in dropped
+            for at, value in fix.changes
         ),
         adds_azure_beside_recovery_site=any(at.question == "offsite.azure" for at in changed)
         and any(site.role == "dr" for site in assessment_of(before).blueprint.sites.values()),
-        loses_protection=bool(lost_protection(before, after)),
+        loses_protection=any(
+            loss.was.name not in dropped for loss in lost_protection(before, after)
+        ),
         discouraged=flaws.discouraged,
         departure=_departure_of(fix),
     )
@@ -114,12 +119,37 @@ def _count_misses_left(fix: Choice) -> int:
 
 
 def _wins_tie(fix: Choice, other: Choice) -> bool:
+    if _spares_a_share(fix, other) or _spares_a_share(other, fix):
+        return _spares_a_share(fix, other)
     if is_known_to_cost_less(other, fix):
         return False
     own, others = ({noted.id for noted in firm_warnings(one.trial.after)} for one in (fix, other))
     return is_known_to_cost_less(fix, other) or (
         own < others and _have_comparable_costs(fix, other)
     )
+
+
+def _spares_a_share(fix: Choice, other: Choice) -> bool:
+    """Tell whether a fix takes a cloud witness where another needs a place for a file share."""
+    before = fix.trial.before
+    return any(
+        blueprint_of(before).sites[site].reaches_azure
+        and (_witness_at(fix, site), _witness_at(other, site)) == ("cloud", "file-share")
+        and not _has_confirmed_share(before, site)
+        for site in blueprint_of(before).sites
+    )
+
+
+def _witness_at(fix: Choice, site: str) -> str:
+    blueprint = blueprint_of(fix.trial.after)
+    return blueprint.choice("witness", site).option if site in blueprint.sites else ""
+
+
+def _has_confirmed_share(advice: Advice, site: str) -> bool:
+    """A cluster over two locations needs a third for it, of which no answer tells."""
+    is_stretched = any(cluster.stretched for cluster in blueprint_of(advice).clusters_at(site))
+    place = advice.design.site(site).answers.get("witness.share")
+    return place in ("outside", "device") and not is_stretched
 
 
 def _have_comparable_costs(fix: Choice, other: Choice) -> bool:

@@ -10,6 +10,7 @@ from itertools import chain, islice
 from knowledge.advice import Advice
 from knowledge.briefing.choices.concessions import fewer_recovered_systems, looser_limits
 from knowledge.briefing.choices.fix_order import best_fix_first, is_known_to_cost_less
+from knowledge.briefing.choices.guest_clusters import dropped_guest_clusters, without_guest_clusters
 from knowledge.briefing.choices.joined_cures import (
     joined_cures,
     max_groups_searched,
@@ -23,6 +24,7 @@ from knowledge.briefing.choices.ways_out import (
     works_as_it_is,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
+from knowledge.search.changes import Change, answer_at
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.cures import (
     cures_copying_controllers,
@@ -74,7 +76,17 @@ def tried_fix(fix: Choice, decision: Refused | Missed, before: Advice, after: Ad
         difference=difference_between(stated_design(before), stated_design(after)),
         settled=(problems_raised(before, decision) & problems_of(before)) - problems_of(after),
     )
-    return replace(fix, tried=trial, presumes=facts_presumed(before, after))
+    return replace(
+        fix, tried=trial, presumes=(*facts_presumed(before, after), *_joined_domains(trial))
+    )
+
+
+def _joined_domains(trial: TriedFix) -> Iterator[Change]:
+    """Yield the links whose two domains become one. Whether they may is not ours to recommend."""
+    for point, new in trial.difference.answers.items():
+        is_joined = (point.question, new.value) == ("trust", "same-domain")
+        if is_joined and answer_at(trial.before, point).value in ("trusted", "untrusted"):
+            yield point, "same-domain"
 
 
 def _working(
@@ -83,13 +95,15 @@ def _working(
     """Yield the fixes that settle something and contradict no fact, each with its trial."""
     for untried in fixes:
         fix = tried_fix(untried, decision, advice, advice_after_untried_fix(advice, untried))
-        if fix.trial.settled and not contradicts_specified_fact(advice, fix.presumes):
+        facts = (fact for fact in fix.presumes if fact[0].question_definition.is_fixed)
+        if fix.trial.settled and not contradicts_specified_fact(advice, facts):
             yield fix
 
 
 def _best_two_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, ...]:
     working = partial(_working, advice, decision)
     fixes = [*working(_fixes_from_cures(advice, decision))]
+    fixes += working(without_guest_clusters(advice, decision))
     if isinstance(decision, Missed):
         fixes += working(_rival_fixes(advice, decision))
     fixes += working(
@@ -121,6 +135,8 @@ def _second_options(
     """Yield the other fixes, beginning with the one that a customer is likeliest to ask for."""
     alike = [own for own in others if own.is_concession == best.is_concession and not own.presumes]
     yield from (own for own in alike if is_known_to_cost_less(own, best, clearly=True))
+    if dropped_guest_clusters(best):  # whoever asked for one wants to know what keeping it takes
+        yield from (other for other in alike if not dropped_guest_clusters(other))
     if best.is_concession:
         yield from (own for own in others if own.presumes)
         if all(map(is_recovery_target, best.trial.difference.answers)):

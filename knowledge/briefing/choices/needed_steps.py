@@ -35,13 +35,14 @@ def problems_of(advice: Advice) -> frozenset[Hashable]:
 
 def problems_raised(advice: Advice, decision: Refused | Missed) -> frozenset[Hashable]:
     """Return the problems that the fix of a decision has to remove."""
-    obstacles = (own for own in obstacles_to_design(advice) if decision.is_about(own))
+    obstacles = filter(decision.has_to_remove, obstacles_to_design(advice))
     return frozenset((*map(problem_key, decision.rows_to_cure), *obstacles))
 
 
 def problems_covered(advice: Advice, decision: Refused | Missed) -> frozenset[Hashable]:
     """Return all problems that a decision stands for, with those that only follow from others."""
-    return problems_raised(advice, decision).union(map(problem_key, decision.rows))
+    obstacles = filter(decision.is_about, obstacles_to_design(advice))
+    return frozenset((*map(problem_key, decision.rows), *obstacles))
 
 
 def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None:

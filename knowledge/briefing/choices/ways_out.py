@@ -6,11 +6,12 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain, islice
 
-from facts.releases import WINDOWS_SERVER
 from knowledge.advice import Advice, DecisionTaken
-from knowledge.briefing.choices.declared_changes import declared_changes, sites_of
+from knowledge.briefing.choices.declared_changes import declared_changes
+from knowledge.briefing.choices.guest_clusters import without_second_nodes
 from knowledge.briefing.choices.joined_cures import max_groups_searched, row_groups_to_cure
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
+from knowledge.briefing.choices.releases import on_supported_releases
 from knowledge.briefing.decision_kinds import Choice, Edit, Missed, Refused
 from knowledge.briefing.emphasis.options import objection_left_after_way_out
 from knowledge.decisions import DECISIONS
@@ -21,7 +22,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.achievable_limits import with_achievable_limit
 from knowledge.search.change_builders import Changes, link_change, site_change
-from knowledge.search.changes import Point, answer_at, changes_at_site, places_in_design
+from knowledge.search.changes import Point, changes_at_site, places_in_design
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import (
     allowed_candidate_changes,
@@ -40,13 +41,10 @@ from knowledge.search.what_if.cluster_blockers import (
 )
 from knowledge.search.what_if.mending import changes_mending_storage
 from knowledge.search.what_if.refusals import root_cause_obstacles, search_way_out
-from knowledge.tables.choices import LATEST, ways_out_by_finding
-from knowledge.tables.product_lifecycle import is_product_release_ending
-from knowledge.tables.windows_releases import is_supported_and_not_near_end
+from knowledge.tables.choices import ways_out_by_finding
 
 _MAX_LIFTS, _MAX_STEPS = 2, 3
 """The most further ways to make one option possible, and trials that complete a way."""
-_RELEASES = ("host_release", "guest_system", "product_release")
 LACK_OF_PORTS = ("too-few-adapters", "one-adapter-alone")
 _OTHER_DOMAIN = ("needs-one-domain", "needs-domain-independent-group")
 _OLDER_HOSTS = "replica-on-an-older-release"
@@ -67,6 +65,7 @@ def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]
         _declared_ways(advice, decision),
         _second_standalone_hosts(advice, decision),
         _more_ports(advice, decision),
+        _copies_that_cross_domains(decision),
         _recovery_sites_made_alike(advice, decision),
         _asynchronous_mirrors(advice, decision),
     )
@@ -117,6 +116,13 @@ def _asynchronous_mirrors(advice: Advice, decision: Refused | Missed) -> Iterato
     )
 
 
+def _copies_that_cross_domains(decision: Refused | Missed) -> Iterator[_Edits]:
+    """Yield the kinds of copy that need no common domain, for members that would need one."""
+    names = sorted({row.workload for row in decision.rows_to_cure if row.reason in _OTHER_DOMAIN})
+    for kind in ("hyper-v-replica", "log-shipping"):
+        yield tuple((Point("workload", (name,), "wishes.second_copy"), kind) for name in names)
+
+
 def _recovery_sites_made_alike(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
     """Yield the main site's domain or release for each recovery site whose own is the fault."""
     blueprint, changes = blueprint_of(advice), Changes()
@@ -149,7 +155,7 @@ def _more_ports(advice: Advice, decision: Refused | Missed) -> Iterator[_Edits]:
 
 def works_as_it_is(advice: Advice, decision: Refused | Missed, way: Choice) -> bool:
     """Tell whether a way settles a decision, on supported releases and with no row worse."""
-    if _on_supported_releases(advice, decision, way.changes) != way.changes:
+    if on_supported_releases(advice, decision, way.changes) != way.changes:
         return False
     trial = advice_after_untried_fix(advice, way)
     left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
@@ -174,7 +180,7 @@ def _obstacles_of(
 ) -> list[Obstacle]:
     """Return the obstacles that a decision is about, and those that the design did not have."""
     known = set(obstacles_to_design(advice))
-    return [own for own in obstacles if decision.is_about(own) or own not in known]
+    return [own for own in obstacles if decision.has_to_remove(own) or own not in known]
 
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
@@ -182,7 +188,8 @@ def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Ch
     # A way that works gets its proposal afterwards. Only a change of platform needs one here.
     changes_platform = decision.sites or _single_hosts_to_leave(advice, decision)
     for _ in range(_MAX_STEPS):
-        way = replace(way, changes=_on_supported_releases(advice, decision, way.changes))
+        edits = without_second_nodes(advice, way.changes)
+        way = replace(way, changes=on_supported_releases(advice, decision, edits))
         trial = (
             advice_after_untried_fix(advice, way)
             if changes_platform
@@ -301,26 +308,3 @@ def _changes_for_option(
     yield from islice(lifts, _MAX_LIFTS)
     if obstacle.kind == "stated":
         yield answer("deployment", "standalone")
-
-
-def _on_supported_releases(advice: Advice, decision: Refused | Missed, edits: _Edits) -> _Edits:
-    """If a release changes, also move hosts, guests and products off releases that end."""
-    changed = dict(edits)
-    if not any(point.question in _RELEASES for point in changed):
-        return edits
-    sites = (*decision.sites, *sites_of(advice, decision.workloads))
-    answers = dict.fromkeys(_RELEASES if decision.workloads else _RELEASES[:1], LATEST)
-    for point, latest in declared_changes(
-        advice, answers, sites=sites, workloads=decision.workloads
-    ):
-        release = str(changed.get(point) or answer_at(advice, point).value)
-        if point.question == "product_release":
-            product = answer_at(advice, replace(point, question="product")).value
-            ends = is_product_release_ending(product, release, advice.as_of)
-        else:
-            ends = release in WINDOWS_SERVER and not is_supported_and_not_near_end(
-                release, advice.as_of
-            )
-        if ends:
-            changed[point] = latest
-    return tuple(changed.items())

@@ -150,6 +150,11 @@ def _place_in_plan(
     )
 
 
+def is_blocking(cause: Refused | Missed) -> bool:
+    """Tell whether a cause keeps a cluster or a system from running at all."""
+    return _stage_and_rows_to_order_by(cause)[0] < _Stage.SHORTAGE
+
+
 def is_shortage_of_site_or_link(cause: Refused | Missed) -> bool:
     """Tell whether a cause is a lack of something that all systems share, such as memory."""
     return _stage_and_rows_to_order_by(cause)[0] is _Stage.SHORTAGE
@@ -198,7 +203,7 @@ def _refused_decision(
 ) -> Refused:
     findings = frozenset({_CLOSEST, *(option for topic, option in refusal if not topic)})
     names = [name for _, name in subjects]
-    return Refused(
+    decision = Refused(
         names=tuple(names),
         remedies=tuple(remedies),
         obstacles=tuple(sorted(refusal)),
@@ -208,6 +213,12 @@ def _refused_decision(
         workloads=tuple(name for kind, name in subjects if kind == "workload"),
         findings=findings,
     )
+    if not decision.leaves_copy_to_later_step:
+        return decision
+    marked = (
+        replace(remedy, cured_along=remedy.rows[0].event is Event.SITE) for remedy in remedies
+    )
+    return replace(decision, remedies=tuple(marked))
 
 
 def _missed_row_groups(advice: Advice) -> Iterator[tuple[Row, ...]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from facts.cluster_plan import QUESTION as CLUSTER_PLAN
@@ -14,13 +14,17 @@ from knowledge.briefing.choices.needed_steps import advice_after_fixes, problems
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row
+from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.changes import Change, Point
 from knowledge.search.comparison.protection import sites_giving_up_cluster
-from knowledge.search.cure_trials import is_recovery_target
+from knowledge.search.cure_trials import allowed_candidate_changes, is_recovery_target
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.fixed_facts import facts_presumed
 from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import stated_design
+from knowledge.search.shared_causes import strictest_change_per_answer
+from knowledge.search.taking_cures import rows_still_missed
 from knowledge.search.trials import trial_as_it_stands
 from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_building_loss
 from knowledge.search.what_if.cluster_blockers import loses_only_controller
@@ -51,7 +55,60 @@ def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fix
                 is_proposed = points[0].entity == "workload" and trial.is_proposed(*points[0].key)
                 if not is_proposed:
                     fixes, after = fixes | {place: fix}, trial
+    return _with_sizes_for_final_load(advice, fixes, after)
+
+
+def _with_sizes_for_final_load(advice: Advice, fixes: Fixes, after: Advice) -> Fixes:
+    """Lower each size that was chosen for VMs or copies that a later step has removed."""
+    for place, fix in fixes.items():
+        if not (rows := [*_shortages_with_less_load(fix, after)]):
+            continue
+        others = (other for at, other in fixes.items() if at != place)
+        state = advice_after_fixes(advice, others)
+        sizes = dict(_sizes_needed(state, rows, fix)) if state else {}
+        if sizes and (smaller := _with_sizes(fix, sizes)) is not fix:
+            shorter = fixes | {place: smaller}
+            if trial := _trial_if_as_good(advice, shorter, after, shortened=smaller):
+                fixes, after = shorter, trial
     return fixes
+
+
+def _shortages_with_less_load(fix: Choice, after: Advice) -> Iterator[Row]:
+    final = {row.key: row.required for row in assessment_of(after).rows}
+    mended = {
+        row.key for row in assessment_of(fix.trial.before).rows if row.key in fix.trial.settled
+    }
+    for row in assessment_of(fix.trial.after).rows:
+        is_mended = row.key in mended and not row.workload and is_shortage(row)
+        if is_mended and (final.get(row.key) or 0) < (row.required or 0):
+            yield row
+
+
+def _sizes_needed(state: Advice, rows: Sequence[Row], fix: Choice) -> Iterable[Change]:
+    """Return the figures for the same parts that the shortages need in another design."""
+    candidates = (
+        changes
+        for row in rows_still_missed(state, rows)
+        for changes in allowed_candidate_changes(state, row)
+        if changes.keys() <= fix.changed_answers.keys()
+    )
+    return strictest_change_per_answer(change for each in candidates for change in each.items())
+
+
+def _with_sizes(fix: Choice, sizes: Mapping[Point, Value]) -> Choice:
+    """Return a fix with those of some figures that are lower than its own."""
+    answers = fix.trial.difference.answers
+    lower = {
+        point: size
+        for point, size in sizes.items()
+        if point in answers and isinstance(size, int)
+        if isinstance(planned := answers[point].value, int) and size < planned
+    }
+    if not lower:
+        return fix
+    resized = {point: answers[point]._replace(value=size) for point, size in lower.items()}
+    difference = replace(fix.trial.difference, answers={**answers, **resized})
+    return _with_values(replace(fix, tried=replace(fix.trial, difference=difference)), lower)
 
 
 def _separate_changes(fix: Choice) -> Iterator[list[Point]]:

@@ -51,7 +51,7 @@ class NetFix:
     @cached_property
     def answers(self) -> list[Change]:
         """The changed answers, apart from presumed facts and those that only select a method."""
-        presumed = dict(self.fix.presumes)
+        presumed = {point for point, _ in self.fix.presumes if point.question_definition.is_fixed}
         return [
             (point, value)
             for point, value in self._changed.items()
@@ -143,6 +143,18 @@ class NetFix:
     def upgrades_guests(self) -> bool:
         """Whether some VMs get another guest OS or product release."""
         return any(at.question in ("guest_system", "product_release") for at, _ in self.answers)
+
+    @property
+    def sites_to_upgrade_first(self) -> list[str]:
+        """The sites whose hosts are upgraded together with those whose replicas they keep."""
+        upgraded = {point.label for point, _ in self.answers if point.question == "host_release"}
+        pairs = {
+            (workload.site, self.new.clusters[workload.copy.target].site)
+            for workload in self.new.workloads.values()
+            if workload.copy and workload.copy.kind_entry.copies_whole_machines
+        }
+        targets = {target for home, target in pairs if {home, target} <= upgraded}
+        return sorted(targets - {home for home, _ in pairs})
 
     @property
     def sites_to_measure(self) -> list[str]:

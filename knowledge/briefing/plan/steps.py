@@ -10,6 +10,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.fixes import offered_fixes, tried_fix
 from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
+    problem_key,
     problems_covered,
     problems_raised,
     settles_as_tried,
@@ -20,13 +21,18 @@ from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.budget import Budget
 from knowledge.briefing.plan.causes import (
     causes_of,
+    is_blocking,
     is_shortage_of_site_or_link,
     missed_requirements_key,
     with_remedies,
 )
 from knowledge.briefing.plan.model import is_folded
 from knowledge.briefing.plan.open_faults import OpenFaults
-from knowledge.search.closest_figures import is_beyond_every_method
+from knowledge.estate.assessment.model import TIMES
+from knowledge.search.candidate_changes import is_shortage
+from knowledge.search.proposals.given_room import rows_given_room
+from knowledge.search.trials import MISSED
+from knowledge.search.unreachable_targets import is_beyond_every_method
 
 KnownFixes = Mapping[Hashable, Refused | Missed]
 """Causes with their fixes, by the problems that they raise."""
@@ -66,13 +72,16 @@ class StepSearch:
             self._accept(decision)
 
     def run(self) -> Self:
-        """Take all fixes, then the concessions, and last list what is left without a fix."""
-        waiting = set[Hashable]().union(
-            *map(self._problems_of, filter(self._is_out_of_reach, causes_of(self.state)))
-        )
+        """Take all fixes, then the concessions, and last list what is left without a fix.
+
+        A target that no method can reach is relaxed early, so that nothing is bought for it.
+        """
+        waiting: set[Hashable] = set()
         while cause := self._next_cause(waiting):
             if cause.has_recommended_fix and not cause.best_fix.is_concession:
                 self._take(cause)
+            elif cause.has_recommended_fix and self._is_to_relax_first(cause):
+                self._take(self._with_like_concessions(cause))
             else:
                 waiting |= self._problems_of(cause)
         # No target is relaxed while a fix that is still to be searched may reach it.
@@ -107,10 +116,21 @@ class StepSearch:
     def _has_step(self) -> bool:
         return any(cause.has_recommended_fix for cause in self.found)
 
-    def _is_out_of_reach(self, cause: Refused | Missed) -> bool:
-        is_blocked = isinstance(cause, Refused) and not cause.is_for_missed_target
-        return not is_blocked and any(
-            is_beyond_every_method(self.state, row) for row in cause.rows_to_cure
+    def _is_to_relax_first(self, cause: Refused | Missed) -> bool:
+        """Tell whether a target is out of reach, and no other fix could bring it any closer."""
+        rows = [row for row in cause.rows_to_cure if is_beyond_every_method(self.state, row)]
+        # Without room there is no figure to relax to. That size is lowered later, if need be.
+        if is_blocking(cause) or not rows or any(map(is_shortage, cause.rows_to_cure)):
+            return False
+        missed = (
+            row
+            for row in rows_given_room(self.state)
+            if row.status in MISSED and row.measure in TIMES and row.event is rows[0].event
+            if problem_key(row) not in self._left_alone
+        )
+        by_system = group_by_key((row.workload, row) for row in missed).values()
+        return all(
+            any(is_beyond_every_method(self.state, row) for row in misses) for misses in by_system
         )
 
     def _next_cause(self, waiting: set[Hashable]) -> Refused | Missed | None:
@@ -125,7 +145,10 @@ class StepSearch:
 
     def _causes_to_search(self, waiting: set[Hashable]) -> list[Refused | Missed]:
         causes = causes_of(self.state, without=self._left_alone | waiting)
-        return [cause for cause in causes if not self._is_postponed(cause)]
+        return sorted(
+            (cause for cause in causes if not self._is_postponed(cause)),
+            key=lambda cause: not (is_blocking(cause) or self._is_to_relax_first(cause)),
+        )
 
     def _is_postponed(self, cause: Refused | Missed) -> bool:
         return bool(self._postponed) and problems_raised(self.state, cause) <= self._postponed

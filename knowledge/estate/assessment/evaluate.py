@@ -278,6 +278,14 @@ def _evaluate_with_replies(advice: Advice) -> Assessment:
     return replace(assessment, confirmed_conditions=confirmed, denied_conditions=denied)
 
 
+def recovery_rows_given_room(assessment: Assessment, clusters: frozenset[str]) -> list[Row]:
+    """Return the recoveries if some clusters had room for all VMs, and no link were too slow."""
+    estate = replace(assessment._estate, roomy=clusters)
+    trials = tuple(simulate_all_failures(estate, {}))
+    rows = [*Recoveries(estate.blueprint, trials).requirement_rows_except_corruption()]
+    return [*assessment._downgrade_recovery_rows(rows)]
+
+
 def evaluate(blueprint: Blueprint) -> Assessment:
     """Check a blueprint against its requirements."""
     clusters = blueprint.clusters

@@ -30,7 +30,9 @@ from knowledge.search.proposals.candidates import (
     is_small_site,
     pattern_of_site,
 )
+from knowledge.search.proposals.given_room import rows_given_room
 from knowledge.search.proposals.open_points import storage_is_open
+from knowledge.search.unreachable_targets import is_beyond_every_method
 from knowledge.tables.design_patterns import design_patterns
 from knowledge.terms import ReasonStatus, Severity
 
@@ -83,6 +85,7 @@ class Part:
     advice: Advice
     pattern: str = ""
     sites: frozenset[str] = frozenset()
+    supposes_room: bool = True
 
     def includes_site(self, site: str) -> bool:
         """Return whether a site belongs to the measured part."""
@@ -112,9 +115,12 @@ class Part:
     def rows(self) -> list[Row]:
         """The rows of the assessment on the measured workloads and clusters."""
         names = {cluster.name for cluster in self.clusters}
+        rows = (
+            rows_given_room(self.advice) if self.supposes_room else assessment_of(self.advice).rows
+        )
         return [
             row
-            for row in assessment_of(self.advice).rows
+            for row in rows
             if (
                 self.includes_site_or_workload("workload", row.workload)
                 if row.workload
@@ -169,9 +175,9 @@ def ranking_measures(advice: Advice, pattern: str, sites: frozenset[str] = froze
     return Measures(counts, order if sized else None, advice.design.prices)
 
 
-def count_shortfalls(advice: Advice) -> Shortfall:
+def count_shortfalls(advice: Advice, *, supposes_room: bool = False) -> Shortfall:
     """Count how far a design is from what the user asked for; all zero if nothing is missed."""
-    whole = Part(advice)
+    whole = Part(advice, supposes_room=supposes_room)
     return Shortfall(
         overruled=_count_overruled_choices(whole),
         missed=_count_misses_and_refusals(whole),
@@ -328,9 +334,18 @@ def _count_misses_and_refusals(part: Part) -> int:
             and row.required is not None
         )
     }
+    # Every platform misses such a target, so its refusal must not count against only some.
+    out_of_reach = {
+        (row.workload, "second_copy" if row.event is Event.SITE else "pair")
+        for row in part.rows
+        if part.supposes_room and row.required is not None and row.status is not Status.MET
+        if row.workload and is_beyond_every_method(part.advice, row)
+    }
     return len(missed) + sum(
         part.includes_site_or_workload(obstacle.subject, obstacle.name)
         for obstacle in blueprint_of(part.advice).obstacles
+        if obstacle.option
+        or (obstacle.name, obstacle.decision.partition("/")[0]) not in out_of_reach
     )
 
 

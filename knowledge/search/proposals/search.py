@@ -42,7 +42,11 @@ from knowledge.search.proposals.open_points import (
     proposed_answers_for,
     with_proposed_answers,
 )
-from knowledge.search.proposals.ranking import count_shortfalls, recovery_sites_needing_a_cluster
+from knowledge.search.proposals.ranking import (
+    Shortfall,
+    count_shortfalls,
+    recovery_sites_needing_a_cluster,
+)
 from knowledge.tables.design_patterns import DesignPattern
 from knowledge.terms import Verdict
 
@@ -96,7 +100,7 @@ class Completer:
             return self._advice_with_best_protection(candidate, lean - outgrown)
         if _is_copy_or_recovery_site_refused(advice):
             mirrored = self._advice_with_best_protection(candidate, frozenset())
-            if count_shortfalls(mirrored) < count_shortfalls(advice):
+            if _shortfalls(mirrored) < _shortfalls(advice):
                 self._clustered |= lean
                 return mirrored
         return advice
@@ -153,7 +157,7 @@ class Completer:
             self._protection[topology] = with_sql_standard(needed if helps else {}, advice_with)
             large = len(design.workloads) > MAX_WORKLOADS_SEARCHED_TWICE
             if not topology[0] and (
-                large or not any(count_shortfalls(advice_with(self._protection[topology])))
+                large or not any(_shortfalls(advice_with(self._protection[topology])))
             ):
                 # standalone hosts will not come first, so they get no search of their own
                 self._protection.setdefault((False, True), self._protection[topology])
@@ -171,8 +175,12 @@ class Completer:
         return self._sized
 
 
+def _shortfalls(advice: Advice) -> Shortfall:
+    return count_shortfalls(advice, supposes_room=True)
+
+
 def _count_unmet_and_unknown(advice: Advice) -> tuple[int, ...]:
-    return *count_shortfalls(advice), len(unknown_disaster_recovery_rows(advice))
+    return *_shortfalls(advice), len(unknown_disaster_recovery_rows(advice))
 
 
 def _protection_sort_key(advice: Advice) -> tuple[int, ...]:

@@ -123,6 +123,8 @@ class FixWriter:
         net, language = self.net, self.language
         if sites := net.sites_to_measure:
             yield self._say("measure-first", sites=join_names_with_and(sites, language))
+        if sites := net.sites_to_upgrade_first:
+            yield self._say("upgrade-first", sites=join_names_with_and(sites, language))
         if net.upgrades_guests:
             yield self._say("upgrade-work")
         methods = {(own.product, chosen_method(own, event)) for event, own in net.methods}

@@ -210,6 +210,11 @@ def _guest_system_faults_on_host(system: str, host: str, *, assumed: bool) -> It
         yield _Fault(Cause.ANSWER_MISSING, faults[0].record, (), Status.UNKNOWN, "guest_system")
 
 
+def is_guest_supported_on_host(guest: str, host: str) -> bool:
+    """Tell whether a guest release is known to run on a host release, or that one is unknown."""
+    return not (is_release(host) and _guest_release_fault_on_host(guest, host))
+
+
 def _guest_release_fault_on_host(guest: str, host: str) -> _Fault | None:
     values = (("guest", guest), ("host", host))
     oldest = str(guidance()[_OLDEST].values["guest"])

@@ -57,6 +57,7 @@ class Estate:
     """A blueprint with its capacities and its planned recoveries.
 
     ``unfit`` holds the pairs (workload, cluster) in which the workload cannot start on the cluster.
+    The ``roomy`` clusters are supposed to have all the memory and disk space that they need.
     """
 
     blueprint: Blueprint
@@ -64,6 +65,7 @@ class Estate:
     unfit: frozenset[tuple[str, str]]
     offsite: Mapping[str, Recovery]
     on_new_host: Mapping[str, Recovery] = field(default_factory=dict)
+    roomy: frozenset[str] = frozenset()
 
     def backup_or_azure_recovery(self, mechanism: Mechanism | None, name: str) -> Recovery:
         """Return a workload's recovery from a backup or in Azure, as ``mechanism`` selects.
@@ -162,13 +164,15 @@ class Estate:
             workload, failure, not facts.isdisjoint(_TOTAL), worst
         ):
             facts |= {"controller-left"}
-        if self._do_remaining_hosts_lack_room(workload, failure, worst):
+        is_roomy = workload.cluster in self.roomy
+        if not is_roomy and self._do_remaining_hosts_lack_room(workload, failure, worst):
             facts |= {"hosts-full"}
         if "movable" in facts:
             facts |= self._facts_for_move_between_standalone_hosts(workload, worst)
-        if "replica-left" in facts and self._does_replica_target_lack_room(
-            workload, failure, worst
-        ):
+        may_be_full = "replica-left" in facts and not (
+            workload.copy and workload.copy.target in self.roomy
+        )
+        if may_be_full and self._does_replica_target_lack_room(workload, failure, worst):
             facts |= {"target-full"}
         return facts, votes
 
@@ -177,7 +181,8 @@ class Estate:
         if self.blueprint.clusters[workload.cluster].clustered:
             return set()
         suffices = self.capacities[workload.cluster].space.sufficiency_for_moves
-        if suffices == "no" or (worst and suffices == UNKNOWN):
+        is_full = suffices == "no" or (worst and suffices == UNKNOWN)
+        if is_full and workload.cluster not in self.roomy:
             return {"hosts-standalone", "volumes-full"}
         return {"hosts-standalone"}
 

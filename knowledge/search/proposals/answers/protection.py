@@ -11,9 +11,8 @@ from facts.products import Trait, has_trait, product_named_by_answer
 from facts.question_bank import NO_LIMIT, PROPOSE, Value
 from knowledge.advice import Advice
 from knowledge.decisions import DECISIONS
-from knowledge.estate.assessment.causes import Cause, Mechanism
+from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.failures.timing import restart_outage
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
@@ -37,6 +36,7 @@ from knowledge.search.proposals.answers.offsite_fallbacks import (
     dhcp_servers_with_the_only_replica,
     workloads_copied_offsite_despite_copy_site,
 )
+from knowledge.search.proposals.given_room import rows_given_room
 from knowledge.search.proposals.open_points import (
     Proposed,
     hosts_are_to_be_bought,
@@ -150,7 +150,7 @@ def _penalty_points_by_workload(advice: Advice) -> Counter[str]:
     penalties = Counter(
         dict.fromkeys(workloads_copied_offsite_despite_copy_site(advice), _FOR_A_BYPASSED_SITE)
     )
-    for row in assessment_of(advice).rows:
+    for row in rows_given_room(advice):
         penalties[row.workload] += _PENALTY.get(row.status, 0)
     return penalties
 
@@ -159,25 +159,11 @@ def _affected_workloads_by_culprit(advice: Advice) -> dict[str, set[str]]:
     """Map each workload whose protection falls short to the workloads that suffer from it."""
     blueprint = blueprint_of(advice)
     causes = {name: {name} for name in sorted(workloads_copied_offsite_despite_copy_site(advice))}
-    for row in assessment_of(advice).rows:
-        if row.workload and row.status in _PENALTY and not _would_larger_hosts_cure(blueprint, row):
+    for row in rows_given_room(advice):
+        if row.workload and row.status in _PENALTY and not is_shortage(row):
             for name in _workloads_to_blame(blueprint, row):
                 causes.setdefault(name, set()).add(row.workload)
     return causes
-
-
-def _would_larger_hosts_cure(blueprint: Blueprint, row: Row) -> bool:
-    """Return whether the row fails only because the hosts lack room.
-
-    That is not so if the restart that finds no room would also be too slow.
-    """
-    if not is_shortage(row):
-        return False
-    restarts = row.measure is Measure.RTO and any(
-        step.mechanism is Mechanism.RESTART for step in row.chain
-    )
-    (_, longest), _ = restart_outage(blueprint.workloads[row.workload], host_down=True)
-    return not (restarts and row.required is not None and row.required < longest)
 
 
 def _workloads_to_blame(blueprint: Blueprint, row: Row) -> Iterator[str]:
@@ -186,7 +172,8 @@ def _workloads_to_blame(blueprint: Blueprint, row: Row) -> Iterator[str]:
     if row.event in (Event.ISOLATION, Event.CORRUPTION):
         return  # no further member helps a site that lacks its providers or a backup
     if row.measure not in _RECOVERY:
-        if workload.group:
+        # A synchronous group may do where the volumes cannot be mirrored.
+        if workload.group or (workload.copy and workload.copy.synchronous):
             yield workload.name
         return
     one_place = len(blueprint.sites) == 1 and not blueprint.clusters[workload.cluster].stretched
