@@ -36,7 +36,7 @@ from facts.tiers import COPY_INTERVAL, is_inherited
 from facts.value_class import value_class
 
 GIVEN, ASSUMED, NOT_ASKED = "given", "assumed", "not asked"
-_NO_BACKUP = ("none", "checkpoints")
+NO_BACKUP = ("none", "checkpoints")
 BLANKS = (PROPOSE, NO_LIMIT, NOT_STATED)
 """Values that count as no answer, and so leave room for a proposal."""
 
@@ -255,8 +255,8 @@ def implied_by_site(site: Entity) -> dict[str, Implied]:
     """Return the answers that follow from a site's stated answers and from its planned ones."""
     implied = implied_site_answers(site.answers)
     is_first_backup = (
-        site.today.get("machine_backup") in _NO_BACKUP
-        and site.answers.get("machine_backup") not in _NO_BACKUP
+        site.today.get("machine_backup") in NO_BACKUP
+        and site.answers.get("machine_backup") not in NO_BACKUP
     )
     if is_first_backup and site.answers.get("existing.backup", NOT_STATED) == NOT_STATED:
         implied["existing.backup"] = Implied("no", ("machine_backup",))
@@ -278,6 +278,7 @@ def implied_site_answers(stated: Mapping[str, Value]) -> dict[str, Implied]:
                 if value != word:
                     value = UNKNOWN if stated[question] == UNKNOWN else word
                 implied[gate] = Implied(value, tuple(sorted((*sources, question))))
+    implied |= _storage_of_unknown_kind(stated)
     speed = stated.get("adapters_speed")
     if speed in ("below-10", UNKNOWN) and "s2d.network" not in stated:
         implied["s2d.network"] = Implied(str(speed), ("adapters_speed",))
@@ -285,6 +286,20 @@ def implied_site_answers(stated: Mapping[str, Value]) -> dict[str, Implied]:
     if memory is not None and memory != stated.get(FOR_MACHINES):
         implied[FOR_MACHINES] = Implied(memory, (INSTALLED,))
     return implied
+
+
+def _storage_of_unknown_kind(stated: Mapping[str, Value]) -> dict[str, Implied]:
+    """Return that an existing site has its storage although nobody knows the kind.
+
+    The advisor then has to presume a kind, and would otherwise order it.
+    """
+    if stated.get("standing") != "yes" or stated.get("existing.storage", NOT_STATED) != NOT_STATED:
+        return {}
+    kinds = {key: value for key, value in stated.items() if key.startswith("shared_storage.")}
+    unknown = sorted(key for key, value in kinds.items() if value == UNKNOWN)
+    if not unknown or "yes" in kinds.values():
+        return {}
+    return {"existing.storage": Implied("yes", ("standing", *unknown))}
 
 
 def _chain_of_preconditions(
