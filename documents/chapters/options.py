@@ -15,6 +15,7 @@ from knowledge.briefing.emphasis.options import (
     is_unsupported_only_by_assumption,
     proposal_omits_shared_storage,
 )
+from knowledge.briefing.emphasis.requests import describes_existing_site, refused_request_given_up
 from knowledge.briefing.other_settings import is_offered_as_alternative
 from knowledge.briefing.protection import has_and_meets_local_failure_requirements
 from knowledge.briefing.ratings import Rating
@@ -152,17 +153,24 @@ def option_requested_by_user(context: Context, decision: DecisionTaken) -> Optio
 def why_wish_is_not_followed(context: Context, decision: DecisionTaken) -> str:
     """Return why the option that the user asked for is not built.
 
-    The text is empty if the user asked for none, or if that option is built or is still a
-    candidate.
+    That includes a refused request that a fix has replaced. The text is empty if the user asked for
+    none, or if that option is built or is still a candidate.
     """
-    wish, built = option_requested_by_user(context, decision), context.built_choice(decision).option
-    if wish is None or wish.id in (built, decision.beside, *decision.racing):
+    taken = (context.built_choice(decision).option, decision.beside, *decision.racing)
+    requests = (
+        option_requested_by_user(context, decision),
+        refused_request_given_up(context.advice, decision),
+    )
+    wish = next((option for option in requests if option and option.id not in taken), None)
+    if wish is None:
         return ""
     label, why = (
         context.option_name_in_design(decision, wish.id),
         why_option_was_not_chosen(context, decision, wish),
     )
-    return context.text("rationale.displaced", option=label, why=why)
+    is_fact = describes_existing_site(context.advice, decision)
+    key = "rationale.displaced.found" if is_fact else "rationale.displaced"
+    return context.text(key, option=label, why=why)
 
 
 def wish_followed_over_better_option_text(context: Context, decision: DecisionTaken) -> str:
@@ -217,6 +225,8 @@ def merit(context: Context, decision: DecisionTaken) -> str:
     option = f"{decision.topic}.{decision.chosen}"
     if not (wish and wish.id == decision.chosen):
         return _first_prewritten_reason(context, f"default.{option}")
+    if describes_existing_site(context.advice, decision):
+        return context.text("rationale.as-found")
     written = _first_prewritten_reason(context, f"wished.{option}", f"default.{option}")
     return context.join_sentences([context.text("rationale.as-wished"), written])
 

@@ -36,6 +36,8 @@ source.inferred: {en: "(inferred from {marks})", ja: "(出典 {marks}からの�
 source.unconfirmed: {en: "(to be confirmed; see {marks})", ja: "(要確認。参考: {marks})"}
 as-wished: {en: "This option was specified.", ja: "この選択肢を明示的に指定している。"}
 displaced: {en: "The requested “{option}” is not taken. {why}", ja: "希望のあった「{option}」は採用しない。{why}"}
+as-found: {en: "This is the existing configuration.", ja: "既設の構成である。"}
+displaced.found: {en: "The existing configuration was given as “{option}”, which does not fit the other answers. {why}", ja: "既設の構成として回答のあった「{option}」は、ほかの回答と整合しない。{why}"}
 without-effect: {en: "Asked for, but without effect in this design: {items}.", ja: "希望または計画のうち、本設計では該当しないもの: {items}。"}
 no-option.missed: {en: "No option meets every requirement; the closest one misses: {missed}.", ja: "すべての要件を満たす選択肢がないため、次善の構成とする (満たさない要件: {missed})。"}
 if-open: {en: Whether this applies depends on an open question., ja: 該当するかどうかは、未回答の質問による。}

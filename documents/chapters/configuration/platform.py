@@ -12,6 +12,7 @@ from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.advice import DecisionTaken
 from knowledge.briefing.emphasis.options import is_possible_in_any_decision
+from knowledge.briefing.emphasis.requests import describes_existing_site, is_fact_of_today
 from knowledge.briefing.subjects.separation import vms_kept_apart
 from knowledge.estate.blueprint.model import Cluster, Location, Witness
 from knowledge.guidance import figure, guidance
@@ -124,6 +125,8 @@ def _witness_setting_cells(context: Context, decision: DecisionTaken) -> Cells:
     kind, site, why = decision.chosen, context.blueprint.sites[decision.name], []
     if "witness" in cluster.unobserved:
         why.append(context.escaped_phrase("assessment.recommended.witness"))
+    elif describes_existing_site(context.advice, decision):
+        why.append(context.text("rationale.as-found"))
     if cluster.stretched and any(site.buildings) and not all(site.buildings):  # else on page one
         first, second = map(escape, building_names(site, context.language))
         why.append(context.text("settings.witness.buildings", first=first, second=second))
@@ -153,6 +156,8 @@ def _witness_reason_keys(context: Context, cluster: Cluster, witness: Witness) -
 
 def _host_storage_setting_cells(context: Context, decision: DecisionTaken) -> Cells:
     kind = decision.chosen
+    if is_fact_of_today(context.advice, decision.name, f"shared_storage.{kind}"):
+        return Cells("", context.text("rationale.as-found"))
     answer = ("site", decision.name, f"shared_storage.{kind}")
     origin = context.text("settings.storage.proposed") if context.advice.is_ours(*answer) else ""
     if context.advice.is_proposed(*answer):

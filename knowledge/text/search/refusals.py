@@ -11,6 +11,7 @@ from knowledge.briefing.emphasis.options import (
     is_unsupported_only_by_assumption,
     objection_left_after_way_out,
 )
+from knowledge.briefing.emphasis.requests import describes_existing_site
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
@@ -192,7 +193,10 @@ def _refusal_headline(
     verdict = "unanswered" if is_unsupported_only_by_assumption(advice, option) else option.verdict
     planned = obstacle.kind == "wished" and DECISIONS[decision.topic].is_wish_a_network_plan
     kind = "planned" if planned else obstacle.kind
-    headline = "found" if _is_existing_option_with_replacement(advice, obstacle, decision) else kind
+    is_found = _is_existing_option_with_replacement(advice, obstacle, decision) or (
+        obstacle.kind == "wished" and describes_existing_site(advice, decision)
+    )
+    headline = "found" if is_found else kind
     return phrase(
         f"refusals.{headline}",
         language,

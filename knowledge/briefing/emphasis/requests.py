@@ -1,0 +1,50 @@
+"""What a stated option means to the reader: a request, or a description of what exists."""
+
+from __future__ import annotations
+
+from facts.planned.values import can_have_planned_value, is_known_value, planned_values_by_question
+from facts.question_bank import by_id
+from knowledge.advice import Advice, DecisionTaken, Option
+from knowledge.decisions import DECISIONS
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.stated.owned_facts import is_part_owned
+
+
+def describes_existing_site(advice: Advice, decision: DecisionTaken) -> bool:
+    """Return whether the option that the user stated for a decision is what the site has today."""
+    question = DECISIONS[decision.topic].wish
+    if decision.subject != "site" or not question:
+        return False
+    return is_fact_of_today(advice, decision.name, question)
+
+
+def is_fact_of_today(advice: Advice, site_name: str, question_id: str) -> bool:
+    """Return whether the user's answer describes a part that an existing site already has."""
+    site, question = advice.design.site(site_name), by_id("site")[question_id]
+    return (
+        site.answers.get("standing") == "yes"
+        and can_have_planned_value(question)
+        and is_known_value(site.answers.get(question_id))
+        and question_id not in planned_values_by_question(site)
+        and not advice.is_ours("site", site_name, question_id)
+        and is_part_owned(blueprint_of(advice), site_name, question.states)
+    )
+
+
+def refused_request_given_up(advice: Advice, decision: DecisionTaken) -> Option | None:
+    """Return the option that was requested for a system until a fix replaced it, or None.
+
+    The fix overwrites the request, so only the record of the choice still has it. The option
+    counts while the rules still bar it.
+    """
+    if decision.subject != "workload":
+        return None
+    address = ("workload", (decision.name,), DECISIONS[decision.topic].wish)
+    replaced = {
+        answer.replaced
+        for reply in advice.design.own_words.replies.values()
+        for answer in (*reply.changes, *reply.side_changes)
+        if (answer.entity, answer.names, answer.question) == address and not answer.kind
+    }
+    barred = (option for option in decision.options if option.verdict.is_barring)
+    return next((option for option in barred if option.id in replaced), None)
