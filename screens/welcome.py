@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from functools import partial
 from html import escape
 from pathlib import Path
 
@@ -12,7 +13,9 @@ from facts.inventory import collector
 from screens.common.file_buttons import show_questionnaire_workbook_download
 from screens.common.knowledge_links import knowledge_link
 from screens.inventory import upload
-from screens.session import open_design, open_tab
+from screens.session import open_design, open_tab, state
+from screens.session.design_edits import is_blank_design
+from screens.session.existing_sites import with_all_sites_marked
 from screens.streamlit_support.download import show_download
 from screens.streamlit_support.escape_markdown import in_small_letters
 from screens.streamlit_support.language import current_language, ui_text
@@ -47,14 +50,20 @@ def show_start_page() -> None:
 
 def _show_ways_to_start() -> None:
     st.markdown(f"## {ui_text('screens.start-heading')}\n\n{ui_text('screens.welcome')}")
-    st.button(
-        ui_text("screens.step.start"),
-        key="start-steps",
-        type="primary",
-        width="stretch",
-        on_click=open_tab.go_to_screen,
-        args=("machines",),
-    )
+    with st.container(key="ways-in", horizontal=True, gap="xsmall"):
+        st.button(
+            ui_text("screens.step.start"),
+            key="start-steps",
+            type="primary",
+            width="stretch",
+            on_click=partial(_open_first_step, is_health_check=False),
+        )
+        st.button(
+            ui_text("screens.step.check"),
+            key="start-check",
+            width="stretch",
+            on_click=partial(_open_first_step, is_health_check=True),
+        )
     upload.show_upload_field("welcome")
     with st.container(gap=None):
         paste.show_paste_field_and_preview()
@@ -70,6 +79,13 @@ def _show_ways_to_start() -> None:
             st.markdown(in_small_letters(ui_text("screens.collector-explained")))
             show_questionnaire_workbook_download()
     st.markdown(in_small_letters(ui_text("screens.start-vsphere")))
+
+
+def _open_first_step(*, is_health_check: bool) -> None:
+    if is_blank_design(state.design()):  # else a draft arrived together with the click
+        marked = with_all_sites_marked(state.design(), is_existing=is_health_check)
+        state.commit_edited_design(marked)
+    open_tab.go_to_screen("machines")
 
 
 def _welcome_picture_data_url(language: str) -> str:

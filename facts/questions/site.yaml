@@ -577,18 +577,20 @@
   change: settings
   unknown: false
   words:
-    none: {en: No preference, ja: 希望なし}
+    none: {en: Not specified, ja: 未指定}
     disk: {en: Disk witness, ja: ディスク監視}
     cloud: {en: Cloud witness, ja: クラウド監視}
     file-share: {en: File share witness on a server, ja: サーバー上のファイル共有監視}
     usb-share: {en: File share witness on a NAS or router, ja: NAS やルーター上のファイル共有監視}
     nothing: {en: No witness, ja: クォーラム監視なし}
+  formerly: {none: [No preference, 希望なし]}
   default: none
-  label: {en: "Preferred quorum witness", ja: "希望するクォーラム監視"}
-  title: {en: "Preference: quorum witness of the host cluster", ja: "希望: ホスト クラスターのクォーラム監視"}
+  label: {en: "Quorum witness of the hosts", ja: "ホスト クラスターのクォーラム監視"}
+  title: {en: "Which quorum witness does the host cluster use?", ja: "ホスト クラスターでは、どのクォーラム監視を使用しますか"}
+  former_names: ["Preferred quorum witness", "希望するクォーラム監視", "Preference: quorum witness of the host cluster", "希望: ホスト クラスターのクォーラム監視"]
   help:
-    en: "After a failure, the cluster continues only on nodes that hold the majority of votes. A quorum witness adds one vote. A preference is followed where possible, with any drawback noted."
-    ja: "障害時、クラスターは過半数の票を持つノードで稼働を継続します。クォーラム監視 (ウィットネス) は、クラスターに 1 票を加えます。希望した構成は、実現できる限り採用し、懸念点があれば示します。"
+    en: "After a failure, the cluster continues only on nodes that hold the majority of votes. A quorum witness adds one vote. At an existing site, enter the one in use. At a new site, your choice is followed where possible, with any drawback noted."
+    ja: "障害時、クラスターは過半数の票を持つノードで稼働を継続します。クォーラム監視 (ウィットネス) は、クラスターに 1 票を加えます。既設サイトでは、使用中のものを選択します。新設サイトでは、指定した構成を実現できる限り採用し、懸念点があれば示します。"
 - id: wishes.placement
   states: preference
   kind: word

@@ -26,7 +26,9 @@ from screens.inventory.review import (
     reviewed_inventory,
 )
 from screens.session import draft, open_tab, state
+from screens.session.design_edits import is_blank_health_check
 from screens.session.draft import PendingImport
+from screens.session.existing_sites import with_all_sites_marked
 from screens.session.tier_edits import with_untiered_workloads_in_middle_tier
 from screens.streamlit_support.language import current_language
 
@@ -45,6 +47,8 @@ class Intake:
     reassigned: str | None = None
     """The table whose columns the user wants to change."""
     updating: bool = False
+    is_health_check: bool = field(default_factory=lambda: is_blank_health_check(state.design()))
+    """Whether the sites of the new design are marked as existing."""
     slot: str = field(default_factory=lambda: secrets.token_hex(8))
     """The browser's draft slot for the resulting design."""
 
@@ -86,6 +90,8 @@ def browser_draft_during_import() -> PendingImport | None:
     design = with_untiered_workloads_in_middle_tier(
         reviewed_design(intake.review, current_language()), current_language()
     )
+    if intake.is_health_check and not intake.review.lists_hyper_v_hosts:
+        design = with_all_sites_marked(design, is_existing=True)
     return PendingImport(design, intake.slot)
 
 
@@ -172,6 +178,12 @@ def set_update_mode(updating: bool) -> None:
             inventory = with_design_machines_included_again(review.inventory, state.design())
             review = carry_review_to_new_inventory(review, inventory)
         _store_import_in_session(replace(intake, review=review, updating=updating))
+
+
+def set_health_check(is_health_check: bool) -> None:
+    """Set whether the imported VMs run on a cluster that is to be checked."""
+    if intake := _import_in_session():
+        _store_import_in_session(replace(intake, is_health_check=is_health_check))
 
 
 def preview_design_update(intake: Intake) -> Update:

@@ -34,11 +34,20 @@ _MAX_PILLS = 60
 """With more names than this, a searchable list replaces the pills."""
 
 
-def show_product_review(review: Review) -> None:
+def show_product_review(review: Review, *, is_health_check: bool) -> None:
     """Show the proposed products as checkboxes, then the machines without a product."""
     with st.container(key="inventory-products", gap="small"):
-        with st.container(horizontal=True, horizontal_alignment="distribute"):
-            st.markdown("## " + ui_text("screens.products.title"), width="content")
+        with st.container(horizontal=True, vertical_alignment="center"):
+            st.markdown("## " + ui_text("screens.products.title"), width="stretch")
+            if not review.lists_hyper_v_hosts:
+                show_controlled_widget(
+                    st.checkbox,
+                    ui_text("screens.step.check"),
+                    "inventory-health-check",
+                    is_health_check,
+                    intake.set_health_check,
+                    help=ui_text("screens.products.check.how"),
+                )
             st.button(
                 ui_text("screens.products.take"),
                 key="inventory-take",

@@ -59,6 +59,11 @@ class Review:
         return sum(machine.on is False for machine in self.inventory.machines)
 
     @property
+    def lists_hyper_v_hosts(self) -> bool:
+        """Whether the inventory has Hyper-V hosts, and so says by itself which sites exist."""
+        return any(host.is_existing_hyper_v_host for host in self.inventory.hosts)
+
+    @property
     def imported_machine_count(self) -> int:
         """How many machines are imported."""
         return sum(

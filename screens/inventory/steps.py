@@ -21,5 +21,5 @@ def show_current_import_step(pending: Intake) -> None:
     if pending.updating:
         update.show_update_preview(pending)
     else:
-        products.show_product_review(pending.review)
+        products.show_product_review(pending.review, is_health_check=pending.is_health_check)
     findings.show_obstacles_and_left_out_machines(pending.review)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from facts.answers import GIVEN, Answer
 from knowledge.advice import Advice, DecisionTaken
+from knowledge.briefing.emphasis.requests import describes_existing_site
 from knowledge.decisions import DECISIONS
 from knowledge.reasoning.explain.obstacles import parent_option_may_be_chosen
 from knowledge.text.explanation import decision_label, option_label, worst_first
@@ -39,6 +40,8 @@ def _wish_outcome_text(advice: Advice, decision: DecisionTaken, wished: str) -> 
     first = escaped(option_label(decision.topic, leading or "none", current_language()))
     if wished not in (leading, decision.beside) and wished not in decision.contenders:
         key = "screens.wish.instead" if decision.chosen else "screens.wish.instead-for-now"
+        if describes_existing_site(advice, decision):
+            key = "screens.wish.recommended"
         instead = ui_text(key if leading else "screens.wish.none", option=first)
         return instead + _worst_objection_to_wish_text(advice, decision, wished)
     if decision.provisional:

@@ -88,6 +88,8 @@ class Style:
     hint: str = ""
     for_all_sites: bool = False
     """Whether a number that is entered for one site is the answer of every site."""
+    placeholder: str = ""
+    """What an empty field says instead of its assumed or proposed value; its label has no badge."""
 
 
 SIDEBAR = Style()
@@ -110,7 +112,7 @@ def show_question_widget(
         question_widget_key(place, question, style.scope),
         _question_choices(question, answers),
     )
-    if style.scope and answer.proposed and given in (UNKNOWN, PROPOSE):
+    if (style.placeholder or (style.scope and answer.proposed)) and given in (UNKNOWN, PROPOSE):
         shown = None
     options = [*choices, *([UNKNOWN] if question.may_be_unknown else [])]
     if name == dependencies.QUESTION:
@@ -213,17 +215,14 @@ def _show_option_dropdown(
     set_widget_value_unless_refused(key, shown if shown in options else None)
     # Escape empties a list that has no default, so an answer is taken back by an option instead.
     filled = st.session_state[key] is not None
+    proposal = assumed_or_proposed_value_text(answer) if shown and answer.proposed else ""
     st.selectbox(
-        question_label_with_badge(
-            answer,
-            shown,
-            assumed_or_proposed_value_text(answer) if shown and answer.proposed else "",
-            short,
-        ),
+        short if style.placeholder else question_label_with_badge(answer, shown, proposal, short),
         ["", *options] if filled else options,
         index=0 if filled else None,
         format_func=option_label_formatter(question),
-        placeholder=assumed_or_proposed_value_text(answer)
+        placeholder=style.placeholder
+        or assumed_or_proposed_value_text(answer)
         or ui_text(
             "screens.left-to-propose"
             if question.may_be_proposed or answer.status == NOT_ASKED
@@ -250,15 +249,15 @@ def _show_number_field(
     )
     if answer.value == NO_LIMIT:
         hint = style.hint or answer_text(question, NO_LIMIT, current_language())
-    label = question_label_with_badge(
-        answer, None if given is None else str(given), "", short or escaped(title)
-    )
+    label = short or escaped(title)
+    if not style.placeholder:
+        label = question_label_with_badge(answer, None if given is None else str(given), "", label)
     options: dict[str, Any] = {
         "label_visibility": style.label,
         "kwargs": {"for_all_sites": style.for_all_sites},
         **_question_widget_arguments(place, question, key, titled=bool(short)),
     }
-    hint = hint if style.label == "visible" else ""
+    hint = (style.placeholder or hint) if style.label == "visible" else ""
     if question.unit == disk_space.UNIT:
         set_widget_value_unless_refused(
             key, "" if number is None else disk_space.format_disk_space(number)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -16,11 +16,14 @@ from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
 from knowledge.reasoning.explain.overridden import override_behind_choice
 from knowledge.search.methods.by_exception import design_overridden_to_option, with_override
+from knowledge.terms import Verdict
 from knowledge.text.explanation import option_label, override_words
+from knowledge.text.search.refusals import why_refused
 from screens.common.summary_text import display_names
+from screens.common.verdict_badge import verdict_badge
 from screens.results.change_dialog import Offer, show_offer_button
 from screens.session import state
-from screens.streamlit_support.escape_markdown import escaped
+from screens.streamlit_support.escape_markdown import escaped, prose_keeping_code_spans
 from screens.streamlit_support.language import current_language, ui_text
 
 _FIELDS = ("reason", "decided_by", "until")
@@ -99,7 +102,15 @@ def _override_offer(
         _show_override_fields()
         return approved
 
-    return Offer(what, unsigned, form)
+    return Offer(what, unsigned, form, notes=partial(_warning_if_unsupported, decision, option))
+
+
+def _warning_if_unsupported(decision: DecisionTaken, option: Option) -> Iterator[str]:
+    """Yield that an option is unsupported, and why. The table alone shows only what it gains."""
+    if option.verdict is Verdict.NOT_SUPPORTED:
+        why = why_refused(state.current_advice(), decision, option.id, current_language())
+        warning = ui_text("screens.override.unsupported")
+        yield f"{verdict_badge(option.verdict)} **{warning}** {prose_keeping_code_spans(why)}"
 
 
 def _show_override_fields() -> None:

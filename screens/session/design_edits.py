@@ -47,7 +47,7 @@ class Place:
 
 
 WHOLE = Place("design")
-COPY_SITE = "second_copy.site"
+COPY_SITE, EXISTING = "second_copy.site", "standing"
 _MAX_DIGITS = 9
 """At most this many trailing digits of a name count as its number."""
 
@@ -60,8 +60,28 @@ def blank_design(language: str) -> Design:
 
 
 def is_blank_design(design: Design) -> bool:
-    """Return whether the design is still the blank design of either language."""
-    return any(design == blank_design(language) for language in LANGUAGES)
+    """Return whether nothing is entered yet, except perhaps that this is a health check."""
+    return is_blank_health_check(design) or any(
+        design == blank_design(language) for language in LANGUAGES
+    )
+
+
+def is_blank_health_check(design: Design) -> bool:
+    """Return whether the design is a blank one whose site is marked as existing."""
+    answers = {EXISTING: "yes", **unknown_storage_answers()}
+    return any(
+        design == replace(blank, sites=(replace(blank.sites[0], answers=answers),))
+        for blank in map(blank_design, LANGUAGES)
+    )
+
+
+def unknown_storage_answers() -> dict[str, Value]:
+    """Return the answers which say that nobody knows the kind of a site's storage."""
+    return {
+        question.id: UNKNOWN
+        for question in questions("site")
+        if question.id.startswith("shared_storage.") and question.may_be_proposed
+    }
 
 
 def is_placeholder_workload(workload: Entity) -> bool:

@@ -13,6 +13,7 @@ from facts.question_bank import questions
 from facts.versions.design_migration import recover_design_from_other_version
 from screens.session.design_edits import (
     is_blank_design,
+    is_blank_health_check,
     site_and_workload_places,
     unanswered_required_questions,
     with_missing_required_answers_filled,
@@ -40,7 +41,7 @@ def design_as_draft_text(design: Design, write_file: Callable[[Design], str] = w
     The text holds a design file and the list of missing required answers. The file says "unknown"
     for those answers. The list keeps them apart from an "unknown" that the user gave.
     """
-    if is_blank_design(design):
+    if is_blank_design(design) and not is_blank_health_check(design):
         return ""
     unanswered = [
         [place.entity, *place.names, question.id]

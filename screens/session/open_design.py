@@ -20,6 +20,7 @@ _ORDER = (
     "sized-campus-2025",
     "sized-vmware-exit-2025",
     "reference-design-2022",
+    "health-check-2022",
 )
 EXAMPLES = tuple(_FOLDER / f"{stem}.yaml" for stem in _ORDER)
 """The examples that are complete designs; the command line has more."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
+from facts.answers import NO_BACKUP
 from facts.design import Design
 from facts.question_bank import NOT_STATED
 from knowledge.estate.assessment.ordering.doubts import sites_and_licence_keys_of_migrating_vms
@@ -15,15 +16,14 @@ from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import BUILDINGS, Duty, Ownership, Part, PartKind
 from knowledge.estate.blueprint.purchase_terms import OWNABLE
 from screens.session.design_edits import (
+    EXISTING,
     WHOLE,
     Place,
     todays_answers_at,
     with_todays_answers_changed,
 )
 
-IN_OPERATION = "standing"
 QUESTIONS = (
-    IN_OPERATION,
     "existing.servers",
     "existing.storage",
     "existing.second_storage",
@@ -109,11 +109,7 @@ def with_unowned_answered_no_or_cleared(
 
 
 def _unowned_possessions(possessions: Sequence[Possession]) -> list[Possession]:
-    return [
-        possession
-        for possession in possessions
-        if not possession.is_owned and possession.question != IN_OPERATION
-    ]
+    return [possession for possession in possessions if not possession.is_owned]
 
 
 def _presumed_ownership_by_question(
@@ -121,10 +117,10 @@ def _presumed_ownership_by_question(
 ) -> dict[str, bool]:
     """Return the ownership questions that matter at a site, and whether "yes" is assumed."""
     terms, (name,) = blueprint.terms, site.names
-    is_in_operation = todays_answers_at(design, site).get(IN_OPERATION) == "yes"
+    answers = todays_answers_at(design, site)
+    has_backup = answers.get("machine_backup") not in NO_BACKUP
     presumed = {
-        IN_OPERATION: is_in_operation,
-        "existing.backup": is_in_operation,
+        "existing.backup": answers.get(EXISTING) == "yes" and has_backup,
         "software_assurance.windows": terms.windows_assurance,
         "software_assurance.sql": terms.sql_assurance,
         **{f"existing.{part}": part in terms.for_site(name).owned for part in OWNABLE},

@@ -1,27 +1,35 @@
-"""Step 4: what is already decided about hosts, storage and guests; the rest is proposed."""
+"""Step 4: what is already decided for a new site, or what an existing site has."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 import streamlit as st
 
-from facts.answers import site_answers
+from facts.answers import blocking_answers, site_answers
 from facts.hosts.memory import FOR_MACHINES, INSTALLED, MEMORY_QUESTIONS, stated_host_memory_gb
 from facts.planned.values import with_todays_values
-from facts.question_bank import PROPOSE, by_id
+from facts.question_bank import PROPOSE, UNKNOWN, by_id
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.open_points import STORAGE, storage_is_open
 from knowledge.text.sentences import comma_list
 from screens.questionnaire import plans
-from screens.questionnaire.questionnaire import show_place_selector
+from screens.questionnaire.questionnaire import resolved_answers_at_place, show_place_selector
 from screens.questionnaire.widgets import Style, set_widget_value_unless_refused
 from screens.session import selection, state
-from screens.session.design_edits import Place, todays_answers_at, with_answers_at_place
+from screens.session.design_edits import (
+    Place,
+    todays_answers_at,
+    unknown_storage_answers,
+    with_answers_at_place,
+)
+from screens.session.existing_sites import ISCSI_PATHS, ISCSI_STORAGE, is_existing_site
 from screens.session.growth_edits import GROWTH
-from screens.steps import growth, guest_clusters, host_models, other_vendors, owned
+from screens.steps import existing, growth, host_models, other_vendors, owned, wish_pickers
 from screens.steps.fields import (
     ADVISED,
+    PLAIN,
     show_applicable_fields_in_grid,
     show_field_with_short_label,
 )
@@ -31,33 +39,29 @@ from screens.streamlit_support.lazy_expander import show_lazy_expander
 
 HOSTS = ("host_count", "host_release", "host_cores", *MEMORY_QUESTIONS, "host_edition")
 _RESERVES = (GROWTH, "spare_hosts", "vcpu_per_core")
-DISKS = ("volume_gb", "s2d.drives", "s2d.drive_gb")
+_SIZE = "volume_gb"
+DISKS = (_SIZE, "s2d.drives", "s2d.drive_gb")
 _VIRTUAL_SAN = ("virtual_san.copies", "virtual_san.memory", "virtual_san.arbiter")
 
 
 def show_hosts_and_storage_step() -> None:
-    """Show the hosts, storage and reserves of one site, and what the site already owns."""
-    place = show_place_selector(state.design(), "site", "main")
-    if place is None:
-        return
-    hosts, storage, reserves = st.columns([2, 1, 1], border=True)
-    with hosts:
-        st.markdown(f"### {ui_text('screens.fixed.hosts')}", anchors=False)
-        _show_host_fields(place)
-    with storage:
-        st.markdown(f"### {ui_text('screens.row.storage')}", anchors=False)
-        show_storage_kind_selector(place)
-        show_applicable_fields_in_grid(
-            place, (*_VIRTUAL_SAN, *DISKS), 1, _field_style_for_site(place)
-        )
-    with reserves:
-        st.markdown(f"### {ui_text('screens.fixed.reserves')}", anchors=False)
-        show_capacity_reserve_fields(place)
+    """Ask whether a site exists, then for its hosts, storage, reserves and what it owns."""
+    with st.container(horizontal=True, vertical_alignment="bottom", gap="medium"):
+        place = show_place_selector(state.design(), "site", "main")
+        if place is None:
+            return
+        existing.show_existing_site_checkbox(place)
+    is_existing = is_existing_site(state.design(), place)
+    with st.container(key="site-cards"):
+        if is_existing:
+            _show_cards_of_existing_site(place)
+        else:
+            _show_cards_of_new_site(place)
+    wish_pickers.show_guest_cluster_and_replica_pickers(place)
     with st.container(key="owned", border=True, gap="xsmall"):
-        st.markdown(f"### {ui_text('screens.fixed.owned')}", anchors=False)
+        _show_card_title("screens.fixed.owned")
         owned.show_ownership_picker(place)
         plans.show_all_planned_changes()
-    guest_clusters.show_guest_cluster_picker(place)
     with show_lazy_expander(ui_text("screens.models"), "fixed-models") as models:
         if models.open:
             host_models.show_host_catalogue_upload()
@@ -66,19 +70,74 @@ def show_hosts_and_storage_step() -> None:
             other_vendors.show_vendor_replication_questions(place)
 
 
-def _show_host_fields(place: Place) -> None:
-    """Show the fields on hosts. The memory for VMs has a field only if it is already stated."""
+def _show_card_title(key: str) -> None:
+    st.markdown(f"### {ui_text(key)}", anchors=False)
+
+
+def _show_cards_of_new_site(place: Place) -> None:
+    hosts, storage, reserves = st.columns([2, 1, 1], border=True)
+    with hosts:
+        _show_card_title("screens.fixed.hosts")
+        _show_host_fields_with_proposals(place)
+    with storage:
+        _show_card_title("screens.row.storage")
+        show_storage_kind_selector(place)
+        show_applicable_fields_in_grid(
+            place, (*_VIRTUAL_SAN, *DISKS), 1, _field_style_for_site(place)
+        )
+    with reserves:
+        _show_card_title("screens.fixed.reserves")
+        show_capacity_reserve_fields(place)
+
+
+def _show_cards_of_existing_site(place: Place) -> None:
+    """Show the facts of a site. No field shows a proposal, which would read as a finding."""
+    style = replace(PLAIN, placeholder=ui_text("screens.existing.not-known"))
+    hosts, storage, safeguards, reserves = st.columns([8, 6, 6, 5], border=True)
+    with hosts:
+        _show_card_title("screens.fixed.hosts")
+        questions = _without_details_of_unknown_answers(place, _host_questions(place))
+        show_applicable_fields_in_grid(place, questions, 2, style)
+    with storage:
+        _show_card_title("screens.row.storage")
+        show_storage_kind_selector(place)
+        questions = _without_details_of_unknown_answers(place, (*_VIRTUAL_SAN, *DISKS))
+        show_applicable_fields_in_grid(place, questions, 1, style)
+        existing.show_iscsi_paths_field(place)
+    with safeguards:
+        _show_card_title("screens.existing.safeguards")
+        existing.show_switches_witness_and_backup_fields(place)
+    with reserves:
+        _show_card_title("screens.fixed.reserves")
+        show_capacity_reserve_fields(place)
+
+
+def _without_details_of_unknown_answers(place: Place, questions: Iterable[str]) -> list[str]:
+    """Leave out what only may apply, such as the drives of S2D. Any storage has a size."""
+    answers = resolved_answers_at_place(place, advised=False)
+    return [
+        question
+        for question in questions
+        if question == _SIZE or not any(blocking_answers(answers[question], answers))
+    ]
+
+
+def _host_questions(place: Place) -> list[str]:
+    """Return the questions on hosts. The memory for VMs is one only if it is already stated."""
+    has_own_figure = stated_host_memory_gb(todays_answers_at(state.design(), place), FOR_MACHINES)
+    return [question for question in HOSTS if question != FOR_MACHINES or has_own_figure]
+
+
+def _show_host_fields_with_proposals(place: Place) -> None:
     style, (cluster, *others) = (
         _field_style_for_site(place),
         blueprint_of(state.advice_for_questions()).clusters_at(*place.names),
     )
-    has_own_figure = stated_host_memory_gb(todays_answers_at(state.design(), place), FOR_MACHINES)
-    questions = [question for question in HOSTS if question != FOR_MACHINES or has_own_figure]
     own_styles = {}
     if (installed := cluster.host.installed_memory_gb) and not others:
         hint = ui_text("screens.proposed-value", value=f"{installed:,}")
         own_styles[INSTALLED] = replace(style, hint=hint)
-    show_applicable_fields_in_grid(place, questions, 2, style, own_styles)
+    show_applicable_fields_in_grid(place, _host_questions(place), 2, style, own_styles)
 
 
 def _field_style_for_site(place: Place) -> Style:
@@ -114,6 +173,10 @@ def show_storage_kind_selector(place: Place) -> None:
         kind for kind in _shared_storage_kinds() if site_answers(site).get(STORAGE + kind) == "yes"
     ]
     shown = ",".join(stated) or ("propose" if storage_is_open(site) else "local")
+    if is_existing_site(state.design(), place):
+        labels = {UNKNOWN: ui_text("screens.existing.not-known"), **labels}
+        if not stated and unknown_storage_answers().items() & site.answers.items():
+            shown = UNKNOWN
     labels.setdefault(shown, comma_list((labels[kind] for kind in stated), current_language()))
     key = f"{place.widget_key}\nstorage\n{current_language()}"
     set_widget_value_unless_refused(key, shown)
@@ -134,9 +197,14 @@ def _shared_storage_kinds() -> list[str]:
 def _commit_storage_kind_selection(place: Place, key: str) -> None:
     design, chosen = state.design(), st.session_state[key].split(",")
     if present := selection.resolve(design, place):
+        had_iscsi = todays_answers_at(design, present).get(ISCSI_STORAGE) == "yes"
+        if had_iscsi and "iscsi" not in chosen and is_existing_site(design, present):
+            design = with_answers_at_place(design, present, {ISCSI_PATHS: None})  # its field goes
         for kind in _shared_storage_kinds():
             value = None if "propose" in chosen else "yes" if kind in chosen else "no"
             is_proposed = by_id("site")[STORAGE + kind].may_be_proposed
+            if UNKNOWN in chosen and is_proposed:
+                value = UNKNOWN
             if value == "no" and not is_proposed:
                 value = None  # "no" is the default
             design = with_answers_at_place(design, present, {STORAGE + kind: value})

@@ -35,6 +35,7 @@ from screens.session.design_edits import (
 )
 from screens.session.growth_edits import GROWTH, is_growth_shared
 from screens.steps import growth, method_questions
+from screens.steps.existing import BACKUP, SWITCHES
 from screens.steps.fields import ADVISED, show_question_field
 from screens.steps.fixed import HOSTS
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
@@ -52,6 +53,7 @@ _ASKED_BEFORE = (
     "instances",
     "standing",
 )
+_ASKED_OF_EXISTING_SITES = (SWITCHES, BACKUP)
 _OF_METHODS = (*NEEDS, *SHARED_DISKS)
 _HARDWARE = ("s2d.", "smb3.", "persistent_reservation.", "places.", "host_processors", "adapters")
 """Asked only of existing hosts; for new ones the design specifies it."""
@@ -138,7 +140,8 @@ def _candidate_questions_by_priority(design: Design) -> Iterator[PendingQuestion
             yield PendingQuestion(_PURCHASE, place, by_id(place.entity)[question])
     new_sites = {(site.name,) for site in design.sites if hosts_are_to_be_bought(site)}
     for pending in open_questions_most_useful_first():
-        skipped = _ASKED_BEFORE + (_HARDWARE if pending.place.names in new_sites else ())
+        is_new = pending.place.names in new_sites
+        skipped = _ASKED_BEFORE + (_HARDWARE if is_new else _ASKED_OF_EXISTING_SITES)
         if not pending.question.id.startswith(skipped + _OF_METHODS):
             yield pending
 

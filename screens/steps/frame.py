@@ -6,6 +6,7 @@ import streamlit as st
 
 from screens.session import open_tab, selection, state
 from screens.session.design_edits import is_blank_design, places_of_kind
+from screens.session.existing_sites import is_existing_site
 from screens.steps import fixed, follow_up, locations, machines, needs
 from screens.streamlit_support.controlled import show_controlled_widget
 from screens.streamlit_support.language import ui_text
@@ -24,6 +25,7 @@ _STEPS = dict(
         strict=True,
     )
 )
+_ASKED_AS_FACTS = ("machines", "locations", "fixed")
 _ORDER = (*open_tab.STEPS, open_tab.FIRST)
 
 
@@ -32,8 +34,7 @@ def show_questionnaire_step(step: str) -> None:
     position = _ORDER.index(step)
     following = _ORDER[position + 1]
     with st.container(key="step-head", horizontal=True, vertical_alignment="center"):
-        heading = f"## {ui_text(f'screens.step.{step}')}\n\n{ui_text(f'screens.step.{step}.how')}"
-        st.markdown(heading, anchors=False, width="stretch")
+        st.markdown(_heading_and_instruction(step), anchors=False, width="stretch")
         if position == 0:
             _show_table_view_toggle()
         else:
@@ -64,6 +65,19 @@ def show_questionnaire_step(step: str) -> None:
                     show_step()
         else:
             st.empty()
+
+
+def _heading_and_instruction(step: str) -> str:
+    """Return a step's heading and what to do. An existing site is asked in the present tense."""
+    design, key = state.design(), f"screens.step.{step}"
+    site = (
+        selection.selected_or_first_place(design, "site")
+        if step == "fixed"
+        else next(iter(places_of_kind(design, "site")), None)
+    )
+    if step in _ASKED_AS_FACTS and site and is_existing_site(design, site):
+        key += ".existing"
+    return f"## {ui_text(key)}\n\n{ui_text(f'{key}.how')}"
 
 
 def _show_table_view_toggle() -> None:

@@ -89,7 +89,7 @@ def test_what_is_owned_is_one_choice_that_states_only_what_is_pressed():
     design = design_with_changes(DEPOTS, changes_at_site("HQ", {"shared_storage.fc-san": "yes"}))
     at = opened("en", design, "fixed", answers=False)
     fields = (*at.button_group, *at.selectbox, *at.checkbox, *at.radio)
-    assert not [field for field in fields if "existing." in field.key or "standing" in field.key]
+    assert not [field for field in fields if "existing." in field.key]
     assert not [label for label in asking(at, OWNED).options if "SQL" in label or "Load" in label]
     select_owned(at, "HQ", "existing.storage")
     assert [stated(site) for site in design_of(at).sites] == [{"existing.storage": "yes"}, {}]
@@ -115,11 +115,11 @@ def test_a_site_in_operation_shows_what_it_is_assumed_to_own():
     assert "existing.switches" in asking(at, OWNED).value
     assert "Ethernet switches (assumed)" in asking(at, OWNED).options
     select_owned(at, "HQ", "existing.switches")
-    assert stated(design_of(at).site("HQ")) == {"standing": "yes", "existing.switches": "no"}
+    assert stated(design_of(at).site("HQ")) == {"existing.switches": "no"}
 
 
 def test_the_choice_offers_every_question_on_what_is_owned():
-    families = ("existing.", "standing", "software_assurance.")
+    families = ("existing.", "software_assurance.")
     asked = {name for name in (*by_id("site"), *by_id("design")) if name.startswith(families)}
     assert set(ownership_edits.QUESTIONS) == asked
     assert {f"screens.owned.{name}" for name in asked} <= wording_catalogue().keys()

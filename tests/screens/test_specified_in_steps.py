@@ -4,7 +4,8 @@ import pytest
 
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
-from tests.support.screens.screen_driver import design_of, opened
+from screens.session.design_edits import Place
+from tests.support.screens.screen_driver import design_of, key, look_at, opened, plain
 
 DESIGN = """
 schema: 1
@@ -48,3 +49,41 @@ def test_a_clear_box_names_the_off_site_backup_of_the_design(answers, notes):
     text = " ".join(part.value for part in at.markdown)
     origins = ("proposed", "chosen")
     assert [each for each in origins if phrase(f"screens.offsite.{each}", "en") in text] == notes
+
+
+MAIL = """
+schema: 1
+sites:
+- {name: Main, host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+- {name: Far, role: dr, host_release: 2025}
+workloads:
+- {name: Mail, site: Main, product: exchange, memory: 128, disk_gb: 200, survive: {site: yes}}
+- {name: App, site: Main, product: other, memory: 8, disk_gb: 100, survive: {site: yes}}
+"""
+
+
+def test_replica_is_asked_for_and_refused_for_exchange_alone():
+    at = opened("en", parse(MAIL).design, "fixed", answers=False)
+    before = design_of(at)
+    replicas = key("en", "replicas", "site", "Main")
+    at.multiselect(key=replicas).set_value(["Mail", "App"]).run()
+    wishes = [workload.answers["wishes.second_copy"] for workload in design_of(at).workloads]
+    assert wishes == ["hyper-v-replica"] * 2
+    (note,) = (plain(part.value) for part in at.container(key="wish-replicas").markdown)
+    assert all(words in note for words in ("Mail", "Not adopted", "snapshots"))
+    at.multiselect(key=replicas).set_value([]).run()
+    assert design_of(at) == before
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("event", ["site-loss", "host-loss"])
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_dialog_for_an_exception_says_that_it_is_unsupported(language, event):
+    at = opened(language, parse(MAIL).design, "why", answers=False)
+    look_at(at, Place("workload", ("Mail",)))
+    at.button(key=f"method-open\nMail\n{event}\nhyper-v-replica").click().run()
+    (exception,) = (button for button in at.button if str(button.key).startswith("override\n"))
+    exception.click().run()
+    (note,) = (plain(part.value) for part in at.container(key="offer-note").markdown)
+    assert phrase("screens.override.unsupported", language) in note
+    assert {"en": "snapshot", "ja": "スナップショット"}[language] in note

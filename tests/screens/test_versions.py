@@ -79,6 +79,7 @@ def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     at.button(key=key).click().run()
     at.button(key="offer-apply").click().run()
     assert phrase("screens.override.wrong", "en") in [element.value for element in at.error]
+    assert phrase("screens.override.unsupported", "en") not in markdown(at), "only discouraged"
     at.text_input(key="override-reason").set_value("Block cloning")
     at.text_input(key="override-decided_by").set_value("K. Abe")
     at.text_input(key="override-until").set_value("2001-01-01")

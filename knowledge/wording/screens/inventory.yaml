@@ -6,6 +6,7 @@ inventory.discard: {en: Discard this list, ja: この一覧を破棄}
 inventory.nothing: {en: No VMs were found in these files., ja: 仮想マシンが見つかりませんでした。}
 
 products.title: {en: "What runs on these VMs?", ja: 仮想マシンで稼働する製品}
+products.check.how: {en: "Choose this if the VMs already run on Hyper-V hosts that you want checked. Step 4 then asks what those hosts have.", ja: これらの仮想マシンが稼働している Hyper-V ホストを診断する場合に選択します。ホストの現在の構成は、ステップ 4 で入力します。}
 products.take: {en: Continue with these VMs, ja: この内容で次へ}
 products.explained: {en: "The products were guessed from names and other hints. Clear the box of a wrong one; its VMs then move to the list below.", ja: "名前などの情報から推定した候補です。誤りがあれば、チェックを外してください。外した仮想マシンは、下の一覧に移ります。"}
 products.unknown: {en: "Without a product ({count})", ja: "製品が不明な仮想マシン ({count} 台)"}

@@ -16,6 +16,7 @@ search.nothing: {en: No question that applies to this site or workload matches.,
 no-answer: {en: (no answer), ja: (未回答)}
 
 step.start: {en: Start a design, ja: 設計を始める}
+step.check: {en: Check an existing cluster, ja: 既設クラスターを診断する}
 step.as-table: {en: Edit as a table, ja: 表形式で編集}
 step.back: {en: Back, ja: 戻る}
 step.next: {en: Next, ja: 次へ}
@@ -23,14 +24,20 @@ step.result: {en: Show the result, ja: 結果を表示}
 step.continue: {en: Answer what is missing, ja: 不足している項目に回答}
 step.machines: {en: "Which VMs will run here?", ja: どの仮想マシンを稼働させますか}
 step.machines.how: {en: "Add them by role and correct the typical sizes, or import a list.", ja: 役割を選んで追加し、目安のサイズを実際の値に直してください。一覧の取り込みもできます。}
+step.machines.existing: {en: "Which VMs run on the cluster?", ja: クラスターでは、どの仮想マシンが稼働していますか}
+step.machines.existing.how: {en: "Add them by role and enter their real sizes, or import a list.", ja: 役割を選んで追加し、実際のサイズを入力してください。一覧の取り込みもできます。}
 step.machines.none: {en: "No VMs yet. Each button above adds a row; one row can stand for identical VMs.", ja: 仮想マシンはまだありません。上のボタンで行を追加します。同じ構成の仮想マシンは、1 行にまとめて台数を指定できます。}
 step.machines.total: {en: "VMs: {count}. Sizes are for each VM. An empty count means one, plus any that its protection needs.", ja: "合計 {count} 台。サイズは 1 台あたりの値です。台数が空欄の場合は 1 台とし、冗長化に必要な分を追加します。"}
 step.locations: {en: "Where will the hosts be located?", ja: ホストをどこに設置しますか}
 step.locations.how: {en: A second building or a distant site lets VMs survive the loss of the first., ja: 別の建物や遠隔地のサイトがあると、被災時にも仮想マシンを復旧できます。}
+step.locations.existing: {en: "Where are the hosts?", ja: ホストはどこに設置されていますか}
+step.locations.existing.how: {en: "Add any other sites. Step 4 asks of each one whether it exists or is planned.", ja: ほかのサイトがあれば追加してください。既設か計画中かは、ステップ 4 でサイトごとに指定します。}
 step.needs: {en: "How much downtime and data loss can you accept?", ja: 停止時間とデータ損失をどこまで許容できますか}
 step.needs.how: {en: "Set the RTO and RPO of each tier, then move the exceptions. Give an application the tier of its database.", ja: 区分ごとの復旧目標を選択または入力し、仮想マシンを振り分けます。アプリケーションとそのデータベースは、同じ区分にしてください。}
 step.fixed: {en: "What is already decided?", ja: すでに決まっている条件はありますか}
 step.fixed.how: {en: "Enter only what cannot change. The rest is proposed.", ja: 変更できない条件だけを入力してください。残りは提案します。}
+step.fixed.existing: {en: "What does this site have today?", ja: このサイトの現在の構成を入力してください}
+step.fixed.existing.how: {en: "Enter it as it is, faults included. “Not known” never counts as “none”.", ja: 問題のある箇所も、現状のまま入力します。「不明」の項目を「なし」とみなすことはありません。}
 step.follow-up: {en: The questions that matter most, ja: 設計への影響が大きい質問}
 step.follow-up.how: {en: "You can skip them. Every other question is under “All answers”.", ja: 回答は省略できます。そのほかの質問は「すべての回答」にあります。}
 step.needed: {en: Needed to judge the requirements, ja: 要件の判定に必要です}
@@ -158,13 +165,30 @@ fixed.guest-clusters: {en: Systems to run as a guest cluster, ja: ゲスト ク�
 fixed.guest-clusters.how:
   en: A failover cluster of VMs with shared disks, such as a SQL Server FCI. If a system cannot run as one, the result says why.
   ja: SQL Server の FCI など、共有ディスクを使用する仮想マシン同士のフェールオーバー クラスターです。構成できない場合は、結果に理由を示します。
+fixed.replicas: {en: Systems to protect with Hyper-V Replica, ja: Hyper-V レプリカで保護するシステム}
+fixed.replicas.how:
+  en: Hyper-V Replica copies VMs to another host at intervals; failover is manual. For a replica at another site, add that site in step 2. If a system cannot use it, the result says why.
+  ja: 仮想マシンを一定の間隔で別のホストに複製する機能で、フェールオーバーは手動です。別のサイトに複製する場合は、ステップ 2 でそのサイトを追加してください。使用できない場合は、結果に理由を示します。
+existing.site: {en: Hyper-V already runs at this site, ja: このサイトで Hyper-V が稼働中}
+existing.site.how: {en: "The answers below then describe what is there. It is checked, and not ordered again.", ja: オンにすると、以下の回答を現在の構成として診断します。既設の機器は調達しません。}
+existing.not-known: {en: Not known, ja: 不明}
+existing.safeguards: {en: "Switches, witness, backup", ja: スイッチ・クォーラム・バックアップ}
+existing.label.networks.iscsi-host.redundancy: {en: iSCSI paths of each host, ja: 各ホストの iSCSI パス}
+existing.how.networks.iscsi-host.redundancy: {en: "The paths over ports that carry only iSCSI. Two or more count only with multipath I/O (MPIO). Teaming and shared ports are under “All answers”.", ja: iSCSI 専用のポートを使用するパスの数です。「2 本以上」は、マルチパス I/O (MPIO) を構成している場合に選択します。チーミングやポートの共用は、「すべての回答」で指定します。}
+existing.paths.single-nic: {en: "1", ja: 1 本}
+existing.paths.mpio: {en: "2+ (MPIO)", ja: 2 本以上 (MPIO)}
+existing.label.switches: {en: Switches of the hosts, ja: ホストを接続しているスイッチ}
+existing.switches.1: {en: "1", ja: 1 台}
+existing.switches.2: {en: "2+", ja: 2 台以上}
+existing.label.wishes.witness: {en: Quorum witness in use, ja: 使用中のクォーラム監視}
+existing.how.wishes.witness: {en: "The witness adds one vote to those of the hosts. Failover Cluster Manager shows it in the summary of the cluster.", ja: クォーラム監視 (ウィットネス) は、ホストの票に 1 票を加えます。フェールオーバー クラスター マネージャーの、クラスターの概要で確認できます。}
+existing.label.machine_backup: {en: How the VMs are backed up, ja: 現在のバックアップ方法}
 offsite.proposed: {en: A new off-site backup is proposed., ja: 遠隔地バックアップの新設を提案しています。}
 offsite.chosen: {en: You chose a new off-site backup., ja: 遠隔地バックアップの新設を選択しています。}
 fixed.reserves: {en: Reserves, ja: 余裕の見込み}
 fixed.by-cluster: {en: proposed for each cluster, ja: クラスターごとに提案}
 fixed.owned: {en: What you already have, ja: すでに保有しているもの}
 owned.how: {en: "Select all that apply. What you have is not ordered.", ja: 該当するものをすべて選択してください。保有しているものは調達しません。}
-owned.standing: {en: Hyper-V already runs at this site, ja: このサイトで Hyper-V が稼働中}
 owned.existing.servers: {en: Servers to use as hosts, ja: ホストに使うサーバー}
 owned.existing.storage: {en: Storage system for the hosts, ja: ホスト用のストレージ装置}
 owned.existing.second_storage: {en: Storage system in the second building, ja: 2 棟目のストレージ装置}

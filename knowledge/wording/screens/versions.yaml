@@ -21,6 +21,7 @@ override.take: {en: Approve an exception…, ja: 例外承認により採用…}
 override.explained:
   en: "The design will use this option. The objections stay in the rationale, together with your reason."
   ja: "この選択肢を設計に採用します。懸念点は、承認の理由とともに基本設計書に記載します。"
+override.unsupported: {en: "This configuration is unsupported, and stays so with an exception.", ja: この構成はサポート対象外です。例外として承認しても、サポート対象にはなりません。}
 override.reason: {en: Reason, ja: 理由}
 override.decided_by: {en: Approved by, ja: 承認者}
 override.until: {en: "Valid until (YYYY-MM-DD, optional)", ja: "期限 (YYYY-MM-DD、省略可)"}

@@ -1,0 +1,64 @@
+"""Edits for a health check, in which answers describe what a site has today.
+
+This module does not use Streamlit.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from facts.design import Design
+from facts.question_bank import UNKNOWN, Value
+from knowledge.search.proposals.open_points import STORAGE, storage_is_open
+from screens.session.design_edits import (
+    EXISTING,
+    Place,
+    places_of_kind,
+    todays_answers_at,
+    unknown_storage_answers,
+    with_answers_at_place,
+)
+
+WITNESS, AZURE_CONNECTION = "wishes.witness", "witness.azure"
+ISCSI_STORAGE, ISCSI_PATHS = f"{STORAGE}iscsi", "networks.iscsi-host.redundancy"
+
+
+def is_existing_site(design: Design, site: Place) -> bool:
+    """Return whether Hyper-V already runs at a site."""
+    return todays_answers_at(design, site).get(EXISTING) == "yes"
+
+
+def with_site_marked(design: Design, site: Place, *, is_existing: bool) -> Design:
+    """Return the design with a site marked as existing, or as new.
+
+    Storage that nobody has described is unknown at an existing site. Left open, it would count as
+    missing, and new storage would be ordered.
+    """
+    if is_existing == is_existing_site(design, site):
+        return design
+    answers, unknown = todays_answers_at(design, site), unknown_storage_answers()
+    edits: dict[str, Value | None] = {EXISTING: "yes" if is_existing else None}
+    if not is_existing:
+        edits |= {question: None for question in unknown if answers.get(question) == UNKNOWN}
+    elif storage_is_open(design.site(*site.names)):
+        edits |= {question: UNKNOWN for question in unknown if question not in answers}
+    return with_answers_at_place(design, site, edits)
+
+
+def with_all_sites_marked(design: Design, *, is_existing: bool) -> Design:
+    """Return the design with every site marked as existing, or as new."""
+    for site in places_of_kind(design, "site"):
+        design = with_site_marked(design, site, is_existing=is_existing)
+    return design
+
+
+def witness_edits(answers: Mapping[str, Value], witness: Value | None) -> dict[str, Value | None]:
+    """Return the answers that state an existing witness.
+
+    Hosts with a cloud witness reach Azure. By default they do not, and the witness would be
+    refused.
+    """
+    edits = {WITNESS: witness}
+    if witness == "cloud" and AZURE_CONNECTION not in answers:
+        edits[AZURE_CONNECTION] = "yes"
+    return edits
