@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from facts.question_bank import by_id
-from tests.support.browser.driver import design_of, widget
+from tests.support.browser.driver import design_of
 from tests.support.browser.user import User
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -23,7 +23,7 @@ def test_presets_follow_a_backup_and_one_growth_serves_a_branch_too(open_page):
     user.next("needs")
     user.next("fixed")
     user.type(user.field("site", site, "main", "growth_percent"), "20")
-    expect(widget(user.page, "owned")).to_contain_text(user.text("owned.standing"))
+    expect(user.page.get_by_role("checkbox", name=user.text("existing.site"))).not_to_be_checked()
     user.own("existing.switches")
     sites = design_of(user.page, "en").sites
     assert [site.answers["growth_percent"] for site in sites] == [20, 20]

@@ -1,0 +1,89 @@
+"""Hyper-V Replica is requested for Exchange: refused with a reason, and told after signing."""
+
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.support.browser.driver import confirm_offer, downloaded, tab, widget
+from tests.support.browser.keyboard import Keyboard
+from tests.support.browser.user import User
+from tests.support.screens.screen_driver import plain
+
+pytestmark = pytest.mark.browser
+
+SLOW = pytest.mark.slow
+MAIL = "Exchange Server"
+REASON = {"en": "snapshot", "ja": "スナップショット"}
+DECLINED = {
+    "en": "The requested “Hyper-V Replica” is not taken.",
+    "ja": "希望のあった「Hyper-V レプリカ」は採用しない。",
+}
+
+
+def check_refusal(user):
+    expect(widget(user.page, "status-not-met")).to_contain_text(MAIL)
+    expect(widget(user.page, "summary")).to_contain_text(REASON[user.language])
+
+
+def check_signed_rationale(user, rationale):
+    text = plain(rationale)
+    assert "C. Kato" in text
+    (line,) = (line for line in text.splitlines() if DECLINED[user.language] in line)
+    assert MAIL in line
+    assert REASON[user.language] in line
+
+
+@SLOW
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_the_request_is_refused_and_stays_in_the_signed_rationale(open_page, language):
+    page = open_page(language, answers=False)
+    user = User(page, language)
+    for key in ("start-steps", "add-role-exchange", "add-role-file-server"):
+        user.press(key)
+    user.next("locations")
+    user.press("add-distant-site")
+    user.next("needs")
+    user.next("fixed")
+    picker = widget(page, "wish-replicas")
+    picker.scroll_into_view_if_needed()
+    user.choose(picker.locator("input"), MAIL)
+    page.keyboard.press("Escape")
+    expect(picker).to_contain_text(REASON[language])
+    tab(page, "overview", language)
+    check_refusal(user)
+
+    user.press("cure-apply")
+    confirm_offer(page)
+    tab(page, "hand-over", language)
+    user.press("open-sign")
+    page.get_by_label(user.text("versions.name"), exact=True).fill("1.0")
+    page.get_by_label(user.text("versions.signer")).fill("C. Kato")
+    user.press("sign-now")
+    expect(widget(page, "documents-buttons")).to_contain_text("C. Kato")
+    check_signed_rationale(user, downloaded(page, "report", language)[1].decode("utf-8"))
+
+
+@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=SLOW)])
+def test_the_request_by_keyboard(open_page, language):
+    page = open_page(language, answers=False)
+    user, keyboard = User(page, language), Keyboard(page)
+    for text in ("step.start", "role.exchange", "role.file-server"):
+        keyboard.activate(user.text(text))
+    keyboard.activate(user.text("step.next"), back=True)
+    keyboard.activate(user.text("distant.add"))
+    keyboard.activate(user.text("step.next"), back=True)
+    keyboard.activate(user.text("step.next"))
+    keyboard.choose(user.text("fixed.replicas"), MAIL)
+    keyboard.press("Escape")
+    expect(widget(page, "wish-replicas")).to_contain_text(REASON[language])
+    keyboard.activate(user.text("step.next"), back=True)
+    keyboard.activate(user.text("step.result"))
+    check_refusal(user)
+
+    keyboard.activate(widget(page, "cure-apply").get_by_role("button").inner_text().split("\n")[-1])
+    keyboard.activate(widget(page, "offer-apply").get_by_role("button").inner_text())
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    with page.expect_download() as download:
+        keyboard.activate(user.text("download.rationale"))
+    assert DECLINED[language] in plain(Path(download.value.path()).read_text(encoding="utf-8"))
