@@ -14,9 +14,9 @@ from facts.question_bank import by_id
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem
 from facts.sections.overrides import Override
 from knowledge.advice import DecisionTaken, Option
+from knowledge.briefing.emphasis.options import is_unsupported
 from knowledge.reasoning.explain.overridden import override_behind_choice
 from knowledge.search.methods.by_exception import design_overridden_to_option, with_override
-from knowledge.terms import Verdict
 from knowledge.text.explanation import option_label, override_words
 from knowledge.text.search.refusals import why_refused
 from screens.common.summary_text import display_names
@@ -107,7 +107,7 @@ def _override_offer(
 
 def _warning_if_unsupported(decision: DecisionTaken, option: Option) -> Iterator[str]:
     """Yield that an option is unsupported, and why. The table alone shows only what it gains."""
-    if option.verdict is Verdict.NOT_SUPPORTED:
+    if is_unsupported(option):
         why = why_refused(state.current_advice(), decision, option.id, current_language())
         warning = ui_text("screens.override.unsupported")
         yield f"{verdict_badge(option.verdict)} **{warning}** {prose_keeping_code_spans(why)}"

@@ -114,7 +114,8 @@ def test_the_page_proposes_products_where_some_are_known(listed: str, known: boo
     at.run()
     assert not at.exception
     assert (phrase("screens.products.explained", "en") in markdown(at)) == known
-    assert [element.value for element in at.checkbox] == [True, True] * known
+    products = [box for box in at.checkbox if box.key != "inventory-health-check"]
+    assert [box.value for box in products] == [True, True] * known
 
 
 def test_the_server_lets_in_what_can_be_read() -> None:

@@ -5,6 +5,7 @@ import pytest
 from facts.design_file import parse
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import Place
+from screens.session.open_tab import SITE_LOSS
 from tests.support.screens.screen_driver import design_of, key, look_at, opened, plain
 
 DESIGN = """
@@ -79,7 +80,7 @@ def test_replica_is_asked_for_and_refused_for_exchange_alone():
 @pytest.mark.parametrize("event", ["site-loss", "host-loss"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_dialog_for_an_exception_says_that_it_is_unsupported(language, event):
-    at = opened(language, parse(MAIL).design, "why", answers=False)
+    at = opened(language, parse(MAIL).design, "why", answers=False, parts=[SITE_LOSS])
     look_at(at, Place("workload", ("Mail",)))
     at.button(key=f"method-open\nMail\n{event}\nhyper-v-replica").click().run()
     (exception,) = (button for button in at.button if str(button.key).startswith("override\n"))

@@ -24,6 +24,11 @@ def is_applicable_or_requested(option: Option) -> bool:
     return option.wished or option.verdict.is_applicable
 
 
+def is_unsupported(option: Option) -> bool:
+    """Whether the rules rate an option as not supported, which no exception changes."""
+    return option.verdict is Verdict.NOT_SUPPORTED
+
+
 def is_option_too_minor_for_own_line(decision: DecisionTaken, option: Option) -> bool:
     """Return whether an option is too unimportant for its own line of text.
 

@@ -172,7 +172,7 @@ fixed.replicas.how:
 existing.site: {en: Hyper-V already runs at this site, ja: このサイトで Hyper-V が稼働中}
 existing.site.how: {en: "The answers below then describe what is there. It is checked, and not ordered again.", ja: オンにすると、以下の回答を現在の構成として診断します。既設の機器は調達しません。}
 existing.not-known: {en: Not known, ja: 不明}
-existing.safeguards: {en: "Switches, witness, backup", ja: スイッチ・クォーラム・バックアップ}
+existing.safeguards: {en: Redundancy and backup, ja: 冗長化とバックアップ}
 existing.label.networks.iscsi-host.redundancy: {en: iSCSI paths of each host, ja: 各ホストの iSCSI パス}
 existing.how.networks.iscsi-host.redundancy: {en: "The paths over ports that carry only iSCSI. Two or more count only with multipath I/O (MPIO). Teaming and shared ports are under “All answers”.", ja: iSCSI 専用のポートを使用するパスの数です。「2 本以上」は、マルチパス I/O (MPIO) を構成している場合に選択します。チーミングやポートの共用は、「すべての回答」で指定します。}
 existing.paths.single-nic: {en: "1", ja: 1 本}
