@@ -96,8 +96,11 @@ def _show_cards_of_existing_site(place: Place) -> None:
     hosts, storage, safeguards, reserves = st.columns([8, 6, 6, 5], border=True)
     with hosts:
         _show_card_title("screens.fixed.hosts")
-        questions = _without_details_of_unknown_answers(place, _host_questions(place))
-        show_applicable_fields_in_grid(place, questions, 2, style)
+        if todays_answers_at(state.design(), place).get("existing.servers") == "no":
+            _show_host_fields_with_proposals(place)  # the hosts are to be replaced
+        else:
+            questions = _without_details_of_unknown_answers(place, _host_questions(place))
+            show_applicable_fields_in_grid(place, questions, 2, style)
     with storage:
         _show_card_title("screens.row.storage")
         show_storage_kind_selector(place)

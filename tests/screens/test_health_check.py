@@ -123,6 +123,12 @@ def test_no_fact_shows_a_proposal(language):
 
 
 @pytest.mark.sweep
+def test_hosts_that_are_to_be_replaced_show_their_proposal():
+    at = step_four(ISCSI + ", existing: {servers: no}")
+    assert asking(at, field("host_cores")).placeholder != "Not known"
+
+
+@pytest.mark.sweep
 def test_a_cloud_witness_in_use_is_not_refused_for_lack_of_azure():
     at = step_four()
     answer(at, field("wishes.witness"), "cloud")
