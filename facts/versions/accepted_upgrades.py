@@ -5,12 +5,9 @@ Releases 1.6 and 1.7 ordered a faster link without storing its speed; only the s
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from facts.design import Design
 from facts.sections.own_words import ACCEPTED, topic_of_id
 from facts.sections.prices import Kind
-from facts.sections.signatures import Signature
 from facts.versions.earlier_defaults import quantity_in_earlier_order, was_signed_before_1_8
 from facts.versions.signed_versions import design_stored_in_signature, site_as_last_signed
 
@@ -36,12 +33,6 @@ def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     )
     is_same = was.answers.get(_SPEED) == now.answers.get(_SPEED) and _SPEED not in now.today
     return is_same and (was_too_slow or (was_raised_for_backup and was_signed_before_1_8(design)))
-
-
-def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:
-    """Return a design that is judged apart from its signatures, with those its order needs."""
-    signed = replace(design, signed=signatures)
-    return signed if was_signed_before_1_8(signed) else design
 
 
 def _has_fix_accepted_in_1_6(design: Design) -> bool:

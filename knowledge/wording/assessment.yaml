@@ -527,11 +527,14 @@ proviso.networks: {en: "redundant host adapters at {sites}", ja: "{sites}の既�
 proviso.replication: {en: "the replication of {whom} being set up as designed", ja: "{whom}のレプリケーションの構成"}
 proviso.outside-data: {en: "storage for {gb} GB of data outside the virtual disks of {machines}", ja: "{machines}の仮想ディスク外にあるデータ ({gb} GB) の格納先の確保"}
 proviso.settings: {en: "{settings} being switched on", ja: "{settings}の有効化"}
+proviso.switch-speed: {en: "switches at {sites} that carry the faster ports", ja: "{sites}の既設スイッチが増速後のポートに対応すること"}
 presumed.backup.log_minutes: {en: "Longest interval of log shipping in minutes", ja: "ログ配布の間隔の上限 (分)"}
 setting.volumes.encryption: {en: "BitLocker at {whom}", ja: "{whom}の BitLocker"}
 setting.second_copy.back_to: {en: "the required recovery points of {whom}", ja: "{whom}に必要な回復ポイント"}
 setting.disaster.loss: &site-link {en: "a site link interval of 15 minutes for {whom}", ja: "{whom}のサイト間の複製間隔 (15 分)"}
 setting.tolerated.loss: *site-link
+setting.adapters_speed: &faster-ports {en: "the faster ports at {whom}", ja: "{whom}の増速後のポート"}
+setting.s2d.network: *faster-ports
 setting.replication_encryption: {en: "the encryption of the running replication", ja: "稼働中のレプリケーションの暗号化"}
 presumed.wishes.second_copy: {en: Method, ja: 複製方式}
 presumed.wishes.replica_interval: {en: Interval, ja: 複製間隔}

@@ -36,6 +36,8 @@ database.advice: {en: "This design lists none, so its downtime and data loss are
 outside-data.advice: {en: "The order, the replication and the migration leave out {gb} GB of {machines}, perhaps on iSCSI or NFS. Say how it is attached, or add it to the disk size.", ja: "{machines}の {gb} GB は iSCSI や NFS の領域にある可能性があり、調達、複製、移行の対象に含めていない。接続方式を確認するか、ディスク容量に加える。"}
 replication.advice: {en: "The result assumes the following. {presumed}.", ja: "判定は次の設定を前提とする。{presumed}。"}
 settings.advice: {en: "The requirements need {settings}; today's setting is not known.", ja: "要件を満たすには{settings}が必要であるが、現在の設定は未確認である。"}
+switch-speed.advice: &switch-speed {en: "No switches are then ordered. Each of the faster ports needs a switch port of that speed.", ja: "この場合、スイッチは調達しない。増速するポートごとに、同じ速度のスイッチ ポートが必要である。"}
+switch-speed.optional: *switch-speed
 azure-controller.advice: {en: "With several domain controllers, Microsoft requires one in Azure or at another site, besides the replica of Site Recovery.", ja: "ドメイン コントローラーが複数ある場合、Microsoft は Site Recovery のレプリカとは別に、Azure または別のサイトへの 1 台の設置を求めている。"}
 dhcp.advice: {en: "Azure assigns addresses only to its own VMs. Clients elsewhere need another DHCP server, such as their router.", ja: "Azure がアドレスを割り当てるのは Azure 上の仮想マシンだけである。それ以外のクライアントには、ルーターなど別の DHCP サーバーが必要になる。"}
 azure-line.advice: {en: "After a disaster, systems in Azure and systems there need each other, over a VPN or ExpressRoute.", ja: "被災後は、Azure 上のシステムと同サイトのシステムが、VPN または ExpressRoute で相互に通信する。"}

@@ -263,6 +263,7 @@ note.condition.storage: {en: "Condition: suitable storage", ja: "条件: 既設�
 note.condition.witness: {en: "Condition: a witness", ja: "条件: クォーラム監視の構成"}
 note.condition.round-trip: {en: "Condition: a short round trip", ja: "条件: 建物間の往復遅延"}
 note.condition.networks: {en: "Condition: redundant adapters", ja: "条件: NIC の冗長化"}
+note.condition.switch-speed: {en: "Condition: fast switches", ja: "条件: スイッチの速度"}
 note.condition.replication: {en: "Condition: replication is set up", ja: "条件: レプリケーションの構成"}
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 

@@ -190,3 +190,7 @@ unstated-outside-data.deny: {en: "Its present storage does not stay.", ja: "現�
 unstated-settings: {en: "Existing settings", ja: "既設環境の設定"}
 unstated-settings.fact: {en: the required settings are switched on, ja: 必要な設定が有効になっている}
 unstated-settings.deny: {en: "They are not switched on.", ja: "有効になっていない。"}
+unstated-switch-speed: {en: "Switches for the faster ports", ja: "増速するポート用のスイッチ"}
+unstated-switch-speed.fact: {en: the existing switches carry this speed, ja: 既設のスイッチがこの速度に対応している}
+unstated-switch-speed.add: {en: "Order switches of that speed.", ja: "同じ速度のスイッチを調達する。"}
+unstated-switch-speed.add.note: {en: "Faster adapters gain nothing on slower switches.", ja: "スイッチが低速のままでは、NIC を増速しても効果がない。"}

@@ -15,6 +15,7 @@ from facts.question_bank import by_id
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.classes import SystemClass
 from knowledge.decisions import SITE_RECOVERY
+from knowledge.estate.blueprint.cable_plan import PORT_GBPS
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Cluster
 from knowledge.estate.blueprint.parts import Area, Ownership, PartKind
 from knowledge.estate.capacity.backup_store import store_port_gbps_needed
@@ -23,7 +24,6 @@ from knowledge.tables.storage_space import TB
 from knowledge.text.estate.outline import fallback_label, host_count_per_location
 from knowledge.text.estate.places import building_names, cluster_name_within_site
 
-_GIGABITS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25": 25}
 _PATHS, _GIGA = 2, 1000
 
 
@@ -92,7 +92,7 @@ def _build_cluster_card(
 def _site_switch_speed_text(blueprint: Blueprint, site: str) -> str:
     """Return the speed of the switches of a site, which is that of the fastest port on them."""
     ports = (port for cluster in blueprint.clusters_at(site) for port in cluster.host.ports)
-    gigabits = max((_GIGABITS.get(port.speed, 0) for port in ports if port.switch), default=0)
+    gigabits = max((PORT_GBPS.get(port.speed, 0) for port in ports if port.switch), default=0)
     backup = blueprint.sites[site].backup
     if gigabits and backup.store is Ownership.NEW:
         gigabits = max(gigabits, store_port_gbps_needed(backup) or 0)

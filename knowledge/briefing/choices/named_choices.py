@@ -87,6 +87,8 @@ def _numbered(ways: Sequence[Choice]) -> Iterator[Choice]:
 
 def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[Choice]:
     condition = decision.condition
+    if condition.proviso is Proviso.SWITCH_SPEED:
+        return _choices_on_switches(decision.current)
     facts = {_point_of(advice, fact.key): fact.value for fact in condition.presumed}
     asks = [point for point in facts if point.question_definition.kind == "count"]
     asks += (_point_of(advice, key) for key in condition.figures)
@@ -120,6 +122,20 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
     added = tuple((point, ON_SERVER) for point in facts)
     choices[0] = replace(choices[0], is_recommended=not is_missing)
     return [*choices, Choice(ADD, is_acceptable=True, is_recommended=is_missing, changes=added)]
+
+
+def _choices_on_switches(current: str) -> list[Choice]:
+    """Return new switches or the existing ones. Only a signed order leaves that a condition."""
+    return [
+        Choice(
+            choice,
+            is_current=choice == current,
+            is_recommended=choice == ADD,
+            is_acceptable=choice != ASSUME,
+            states_facts=choice != current,
+        )
+        for choice in dict.fromkeys((ADD, CONFIRM, current))
+    ]
 
 
 def _opposite_facts(condition: Condition, facts: Mapping[Point, Value]) -> Iterator[Edit]:

@@ -107,9 +107,11 @@ def asked_conditions(
         whole_id = _own_id(advice, whole)
         for condition in map(merge_conditions, at_site.values()):
             stored = _stored_reply_id(advice, condition, whole_id)
-            apart = (
-                condition.sites if len(at_site) <= MAX_SITES_ASKED_APART else condition.is_advice
+            # The order list looks up the reply on switches by its site.
+            is_apart = (
+                len(at_site) <= MAX_SITES_ASKED_APART or whole.proviso is Proviso.SWITCH_SPEED
             )
+            apart = condition.sites if is_apart else condition.is_advice
             groups.setdefault((stored, None if stored else apart), []).append(condition)
         for (stored, _), alike in groups.items():
             condition = merge_conditions(alike)
@@ -163,6 +165,8 @@ def _choice_on_condition(advice: Advice, condition: Condition, reply: Reply | No
 
     A record confirms only what no question asks. Otherwise the answers have to say it.
     """
+    if condition.proviso is Proviso.SWITCH_SPEED and condition.is_advice:
+        return ADD
     if reply is None or not _still_holds(advice, reply):
         return ASSUME
     if reply.choice in (DENY, KEEP_DENIED) or (not reply.choice and reply.answer == DECLINED):

@@ -110,6 +110,7 @@ def conditions_on_unstated_facts(
         *_conditions_on_unsized_storage(blueprint, skipped_checks),
         *conditions_on_outside_data(blueprint),
         *_conditions_on_running_settings(blueprint),
+        *_conditions_on_switch_speed(blueprint),
     )
 
 
@@ -303,6 +304,18 @@ def _conditions_on_running_settings(blueprint: Blueprint) -> Iterator[Condition]
     for requirement in blueprint.statements.requirements:
         for site in sites_presumed_to_meet(blueprint, requirement):
             yield Condition(Proviso.SETTINGS, sites=(site,), settings=(requirement,))
+
+
+def _conditions_on_switch_speed(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each site whose ports become faster. New switches make it advice."""
+    for site, terms in blueprint.terms.sites.items():
+        if terms.faster_ports:
+            yield Condition(
+                Proviso.SWITCH_SPEED,
+                sites=(site,),
+                settings=terms.faster_ports,
+                is_advice="switches" not in terms.owned,
+            )
 
 
 def conditions_on_outside_data(blueprint: Blueprint) -> Iterator[Condition]:

@@ -36,6 +36,7 @@ class Proviso(StrEnum):
     SETTINGS = "settings"
     DHCP = "dhcp"
     AZURE_CONTROLLER = "azure-controller"
+    SWITCH_SPEED = "switch-speed"
 
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)

@@ -18,6 +18,7 @@ from knowledge.reasoning.resolved_answers import resolved_answers_of
 STORAGE_VLANS = "storage-vlans-of-network-atc"
 """The record behind the VLANs of storage ports."""
 SWITCHES = "switches"
+PORT_GBPS = {"below-10": 1, "from-10": 10, "from-25": 25, "rdma": 10, "rdma-25": 25}
 _DIRECT = "storage-without-switches"
 _SINGLE = "single-nic"
 ADDRESS_EACH = ("separate-segments", "mpio")

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from facts.design import SIZES
 from facts.sections.prices import Prices
 from knowledge.estate.blueprint.answer_key import AnswerKey
+from knowledge.estate.blueprint.statements import Statement
 
 OWNABLE = ("servers", "storage", "switches", "windows_licences", "sql_licences")
 
@@ -29,6 +30,8 @@ class SiteTerms:
     migrating: bool = False
     licensed_clusters: frozenset[str] = frozenset()
     """The clusters that keep their Windows licences while others of the site need newer ones."""
+    faster_ports: tuple[Statement, ...] = ()
+    """The planned port speeds that the existing switches are not known to carry."""
 
     def owns_windows_licences(self, cluster: str) -> bool:
         """Return whether the Windows Server licences of one of the site's clusters are owned."""

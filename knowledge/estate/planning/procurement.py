@@ -29,6 +29,7 @@ from knowledge.estate.licensing.sql import groups_whose_dependants_need_enterpri
 from knowledge.estate.licensing.windows import cheapest_sufficient_edition
 from knowledge.estate.planning.dependencies import workloads_serving_production
 from knowledge.estate.planning.reader import stated_number_or_none
+from knowledge.estate.planning.switch_speed import with_switches_for_faster_ports
 from knowledge.reasoning.resolved_answers import Answers, resolved_answers_of
 from knowledge.tables.product_lifecycle import support_periods_by_product_release
 from knowledge.tables.typical_sizes import size_questions_still_at_preset
@@ -81,7 +82,12 @@ def with_purchase_terms_and_host_editions(blueprint: Blueprint, advice: Advice) 
     )
     if blueprint.planned:
         sites = {
-            name: _without_outgrown_licences(blueprint, terms, name, answers.sites[name])
+            name: with_switches_for_faster_ports(
+                blueprint,
+                advice.design,
+                site=name,
+                terms=_without_outgrown_licences(blueprint, terms, name, answers.sites[name]),
+            )
             for name in blueprint.sites
         }
         terms = replace(terms, sites=sites)

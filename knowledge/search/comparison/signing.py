@@ -12,7 +12,6 @@ from facts.design import Design, Entity
 from facts.design_file import write
 from facts.question_bank import Value
 from facts.sections.signatures import Signature
-from facts.versions.accepted_upgrades import with_accepted_upgrades
 from facts.versions.signed_versions import design_stored_in_signature
 from knowledge.advice import Advice, DecisionTaken
 from knowledge.reasoning.advisor import advise
@@ -88,7 +87,7 @@ def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
 
 def advice_for_signature(advice: Advice, date: str) -> Advice:
     """Return the advice whose results a signature of that date stores."""
-    design = with_accepted_upgrades(_design_for_signature(advice.design), advice.design.signed)
+    design = taken(advice.design)
     return advice.once(f"to sign on {date}", lambda: advise(design, date, advice))
 
 
@@ -125,9 +124,10 @@ def changes_since_signing(
         design = design_stored_in_signature(signature)
         if design is None:
             return None
+        # The signature goes along, because what it orders stays in the order list.
         until_then = (*advice.design.signed[:version], signature)
-        then = nearest = advise(with_accepted_upgrades(design, until_then), signature.date)
-    present = with_accepted_upgrades(_design_for_signature(advice.design), advice.design.signed)
+        then = nearest = advise(replace(design, signed=until_then), signature.date)
+    present = taken(advice.design)
     if not signature.assessed:
         # Compare like with like: this signature has no machines.
         workloads = tuple(replace(workload, machines=()) for workload in present.workloads)

@@ -19,7 +19,7 @@ from knowledge.estate.assessment.ordering.installation import (
 )
 from knowledge.estate.assessment.ordering.item import FLASH, HARD_DISKS, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
-from knowledge.estate.blueprint.parts import Part, PartKind
+from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.blueprint.storage_traffic import host_ports_to_smb_storage
 from knowledge.estate.blueprint.today import cluster_before_planned_changes
 from knowledge.estate.capacity.bulk_data import bulk_data_share, has_enough_bulk_data_for_hard_disks
@@ -72,7 +72,7 @@ def hardware_items_for_site(
             space = usable_space_to_order(blueprint, cluster, capacities[cluster.name])
             yield from _virtual_san_items(cluster, attached, space)
     if "switches" not in terms.owned:
-        yield from _ethernet_switch_items(blueprint, site, clusters, arrays)
+        yield from ethernet_switch_items(blueprint, site)
 
 
 def server_and_port_items(cluster: Cluster, count: int) -> Iterator[Item]:
@@ -209,9 +209,9 @@ def usable_space_to_order(
     return UsableSpace(space.bytes_to_provide(reserve), at_least=incomplete)
 
 
-def _ethernet_switch_items(
-    blueprint: Blueprint, site: str, clusters: Sequence[Cluster], arrays: Sequence[Part]
-) -> Iterator[Item]:
+def ethernet_switch_items(blueprint: Blueprint, site: str) -> Iterator[Item]:
+    """Yield the switches for all Ethernet ports of a site, then those ports by speed."""
+    clusters = blueprint.clusters_at(site)
     ports: Counter[str] = Counter()
     sides = 0
     for cluster in clusters:
@@ -229,8 +229,8 @@ def _ethernet_switch_items(
         if not _ISCSI_NETWORKS.isdisjoint(port.networks)
     )
     speeds = {Link.ISCSI: next(iscsi, fastest), Link.SMB: fastest}
-    for array in arrays:
-        if array.of in _ON_ETHERNET:
+    for array in blueprint.parts_used_by_site(site):
+        if array.kind is PartKind.ARRAY and array.of in _ON_ETHERNET:
             ports[speeds[storage_kinds_by_id()[array.of].link]] += array.ports
     attached = (cluster for cluster in clusters if cluster.storage.attached in _ON_ETHERNET)
     ports[fastest] += sum(cluster.hosts or 1 for cluster in attached) * figure(PATHS, "paths")

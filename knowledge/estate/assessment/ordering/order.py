@@ -9,7 +9,10 @@ from math import ceil
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.ordering.doubts import mark_items_with_doubts
-from knowledge.estate.assessment.ordering.hardware import hardware_items_for_site
+from knowledge.estate.assessment.ordering.hardware import (
+    ethernet_switch_items,
+    hardware_items_for_site,
+)
 from knowledge.estate.assessment.ordering.item import FOR_SMALL_SERVER, Item, merge_equal_items
 from knowledge.estate.assessment.ordering.parts import items_for_new_parts, link_items
 from knowledge.estate.assessment.ordering.upgrades import add_planned_purchases
@@ -32,6 +35,9 @@ def build_order_list(
     for site in blueprint.sites:
         sized = not lacks_figures_to_size_hosts(blueprint, site)
         items = [*hardware_items_for_site(blueprint, site, capacities)] if sized else []
+        terms = blueprint.terms.for_site(site)
+        if not sized and terms.faster_ports and "switches" not in terms.owned:
+            items += ethernet_switch_items(blueprint, site)  # they go with the adapters
         items += items_for_new_parts(blueprint, site, capacities, sized=sized)
         items += link_items(blueprint, site, links)
         for cluster in blueprint.clusters_at(site) if sized else ():
