@@ -247,7 +247,7 @@ def _has_redundant_servers_at_own_site(
     blueprint: Blueprint, workload: Workload, method: Method
 ) -> bool:
     if method is Method.CONTROLLERS:
-        controllers = blueprint.controllers_of_site_domain(workload.site)
+        controllers = blueprint.controllers_of_site_domain(workload.site, workload.name)
         return sum(blueprint.clusters[vm.cluster].site == workload.site for vm in controllers) > 1
     return method not in (Method.HOST_CLUSTER, Method.NONE) or _has_local_application_standby(
         workload
@@ -279,7 +279,9 @@ def _has_peer_controllers_elsewhere(blueprint: Blueprint, workload: Workload) ->
     if workload.product != CONTROLLER:
         return False
     others = (site for site in blueprint.sites if site != workload.site)
-    return any(blueprint.has_controller_for_domain(site, workload.site) for site in others)
+    return any(
+        blueprint.has_controller_for_domain(site, workload.site, workload.name) for site in others
+    )
 
 
 def _safeguards_against_site_loss(blueprint: Blueprint, workload: Workload) -> Iterator[str]:

@@ -94,7 +94,7 @@ def local_protection_method(blueprint: Blueprint, workload: Workload) -> Method:
     """
     if (
         workload.product == CONTROLLER
-        and len(blueprint.controllers_of_site_domain(workload.site)) > 1
+        and len(blueprint.controllers_of_site_domain(workload.site, workload.name)) > 1
     ):
         return Method.CONTROLLERS
     group = workload.group

@@ -6,8 +6,9 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from facts.answers import Answer
+from facts.controllers import count_running_listed_vms, count_vms_switched_off
 from facts.design import Design, Entity
-from facts.products import Trait, has_trait
+from facts.products import CONTROLLER, Trait, has_trait
 from facts.question_bank import NO_LIMIT
 from facts.tiers import DISASTER_LIMITS, LIMITS, SURVIVE_SITE, is_inherited
 
@@ -27,6 +28,8 @@ class Particulars(NamedTuple):
     """Its listed VMs may come from Hyper-V, with a configuration version that cannot be lowered."""
     is_only_host_left_to_azure: bool = False
     """Its tier also fails over to Azure when the only host of its site fails."""
+    running_controllers: int | None = None
+    """How many of its domain controllers run; None unless some are off."""
 
 
 def particulars_by_workload(
@@ -46,10 +49,19 @@ def particulars_by_workload(
             is_only_host_left_to_azure=is_left and _needs_azure_after_host_failure(own, site),
             may_bring_vm_version=own["second_copy.site"].value != "none"
             and _may_come_from_hyper_v(workload, site),
+            running_controllers=_count_running_controllers(workload, own),
         )
-        if any(particulars):
+        if particulars != Particulars():
             found[workload.name] = particulars
     return found
+
+
+def _count_running_controllers(workload: Entity, answers: _Resolved) -> int | None:
+    if answers["product"].value != CONTROLLER or not count_vms_switched_off(workload):
+        return None
+    count, running = answers["instances"].value, count_running_listed_vms(workload)
+    unlisted = count - len(workload.machines) if isinstance(count, int) and running else 0
+    return running + max(0, unlisted)
 
 
 def _inherited_rpos(design: Design, workload: Entity, own: _Resolved) -> tuple[str, ...]:

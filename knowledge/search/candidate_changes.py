@@ -264,7 +264,7 @@ def _changes_for_missed_support(blueprint: Blueprint, row: Row) -> Iterator[Chan
     elif row.reason in CANNOT_START:
         yield changes_for_oversized_vms(blueprint, cluster)
     elif row.reason == Cause.NO_CONTROLLER_AT_SITE:
-        controller = blueprint.directories[blueprint.workloads[row.workload].site][0]
+        controller = blueprint.directory_of(blueprint.workloads[row.workload])[0]
         yield _changes_for_copy_at_site(controller, cluster.site) | workload_change(
             controller, "deployment", "multi-master"
         )

@@ -125,6 +125,6 @@ def _is_only_controller_at_site(blueprint: Blueprint, workload: Workload) -> boo
     """Whether the workload's site has no other controller, so another site has to take over."""
     sites = [
         blueprint.clusters[vm.cluster].site
-        for vm in blueprint.controllers_of_site_domain(workload.site)
+        for vm in blueprint.controllers_of_site_domain(workload.site, workload.name)
     ]
     return sites.count(workload.site) == 1 and not blueprint.sites[workload.site].outside_controller

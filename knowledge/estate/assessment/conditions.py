@@ -141,7 +141,7 @@ def _conditions_on_unlisted_controllers(blueprint: Blueprint) -> Iterator[Condit
     """Yield the conditions of the workloads whose domain has no controller in the design."""
     outside = [site.name for site in blueprint.sites.values() if site.outside_controller]
     for name, workload in sorted(blueprint.workloads.items()):
-        if blueprint.directories[workload.site] or not may_run_windows_server(workload):
+        if blueprint.directory_of(workload) or not may_run_windows_server(workload):
             continue
         if workload.product == "exchange":  # it uses no controller of another site
             running = workload.machines_in_roles(Role.MEMBER, Role.STANDBY)

@@ -73,7 +73,11 @@ class _Providers:
         for name, workload in blueprint.workloads.items():
             if workload.product == CONTROLLER:
                 machines = workload.machines_in_roles(Role.MEMBER, Role.STANDBY)
-                self._running[name] = {blueprint.clusters[vm.cluster].site for vm in machines}
+                self._running[name] = {
+                    blueprint.clusters[vm.cluster].site
+                    for vm in machines
+                    if not vm.is_stopped_controller
+                }
         for vm in blueprint.added_controllers:
             self._running[vm.workload].add(blueprint.clusters[vm.cluster].site)
 
@@ -86,7 +90,9 @@ class _Providers:
         earlier: set[Place] = set()
         hosting = {site: name for name, sites in self._running.items() for site in sites}
         for site in filter(hosting.__contains__, _sites_breadth_first_along_links(blueprint)):
-            domain = Dependency("directory", blueprint.directories[site], Origin.ASSUMED)
+            domain = Dependency(
+                "directory", blueprint.directories_for(hosting[site])[site], Origin.ASSUMED
+            )
             peers = self._controller_places_after_site_loss(domain.providers, "") & earlier
             if blueprint.unconnected:
                 peers -= {peer for peer in peers if {site, peer.site} in blueprint.unconnected}

@@ -92,7 +92,7 @@ class Denial:
 class Blueprint:
     """Everything that will exist. Main sites come first, and providers before their dependants.
 
-    ``directories`` names for each site the workloads that are controllers of its domain.
+    ``directories`` names for each site the running controller workloads of its domain.
     ``obstacles`` is what the rules refuse; ``unknown`` are answers that may still change a choice.
 
     ``bad_dependencies`` are ignored entries of ``depends_on``, as (workload, fault, names).
@@ -146,6 +146,16 @@ class Blueprint:
     """Those of ``discouraged_wishes`` that we proposed or recommended."""
     present_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
     """Those that describe an existing site as it is today, so that nobody need have asked."""
+    test_directories: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
+    """For each test system, the ``directories`` with the test controllers among them."""
+
+    def directories_for(self, workload: str) -> Mapping[str, tuple[str, ...]]:
+        """Return the controller workloads of each site on which a workload may rely."""
+        return self.test_directories.get(workload, self.directories)
+
+    def directory_of(self, workload: Workload) -> tuple[str, ...]:
+        """Return the controller workloads that serve a workload at its own site."""
+        return self.directories_for(workload.name)[workload.site]
 
     def ground_of(self, subject: str, name: str, cluster: str) -> Ground:
         """Return why a ``site`` or ``workload`` is refused."""
@@ -355,27 +365,28 @@ class Blueprint:
             vm for cluster in self.clusters_at(site) for vm in self.machines_on(cluster.name)
         )
 
-    def controllers_of_site_domain(self, site: str) -> list[Machine]:
-        """Return the running domain controllers of a site's domain, at whichever site they run."""
-        return [
-            vm for name in self.directories[site] for vm in self._controller_vms_by_workload[name]
-        ]
+    def controllers_of_site_domain(self, site: str, user: str = "") -> list[Machine]:
+        """Return the running controllers of a site's domain, or those for the workload ``user``."""
+        names = self.directories_for(user)[site]
+        return [vm for name in names for vm in self._controller_vms_by_workload[name]]
 
     def with_neighbours(self, workload: Workload) -> list[Workload]:
         """Return a workload alone or, for a domain controller, all those of its site."""
         if workload.product != CONTROLLER:
             return [workload]
         here = (self.workloads[name] for name in self.workloads_by_site[workload.site])
-        return [other for other in here if other.product == CONTROLLER]
+        return [
+            other for other in here if other.name in (workload.name, *self.directory_of(workload))
+        ]
 
-    def has_controller_for_domain(self, site: str, home: str) -> bool:
+    def has_controller_for_domain(self, site: str, home: str, user: str = "") -> bool:
         """Return whether a controller of the domain of the site ``home`` runs at ``site``.
 
         A controller that is no part of the design counts for every domain.
         """
         here = self._controller_workloads_by_site.get(site, ())
         return self.sites[site].outside_controller or any(
-            name in self.directories[home] for name in here
+            name in self.directories_for(user)[home] for name in here
         )
 
     def link_used_by_copy(self, copy: Copy) -> Link | None:
@@ -386,7 +397,11 @@ class Blueprint:
     @cached_property
     def _controller_vms_by_workload(self) -> Mapping[str, list[Machine]]:
         running = {
-            name: [*workload.machines_in_roles(Role.MEMBER, Role.STANDBY)]
+            name: [
+                vm
+                for vm in workload.machines_in_roles(Role.MEMBER, Role.STANDBY)
+                if not vm.is_stopped_controller
+            ]
             for name, workload in self.workloads.items()
             if workload.product == CONTROLLER
         }

@@ -49,6 +49,8 @@ class Machine:
     unclustered: bool = False
     doubts: tuple[str, ...] = ()
     only_paired: bool = False
+    is_stopped_controller: bool = False
+    """Whether it is a domain controller that is switched off, and so stands in for nothing."""
 
     @property
     def has_failover_partners(self) -> bool:

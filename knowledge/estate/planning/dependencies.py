@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import replace
+from typing import NamedTuple
 
+from facts.controllers import is_running_controller
 from facts.dependencies import servers_assumed_as_dependencies, with_transitive_dependencies
 from facts.design import Design
 from facts.environments import TESTING, environment_of
@@ -41,15 +43,38 @@ def are_connected_in_same_domain(design: Design, site: str, other: str) -> bool:
     return connected and _trust_allows_same_domain(design, site, other)
 
 
+class Directories(NamedTuple):
+    """The controller workloads by site, as ``Blueprint.directories`` and ``test_directories``."""
+
+    by_site: Mapping[str, tuple[str, ...]]
+    by_test_system: Mapping[str, Mapping[str, tuple[str, ...]]]
+
+
 def controller_workloads_by_site(
     design: Design, workloads: Mapping[str, Workload], sites: Mapping[str, str], adding: Set[str]
-) -> dict[str, tuple[str, ...]]:
-    """Return the domain controller workloads that serve each site, local or at linked sites.
+) -> Directories:
+    """Return the running controller workloads that serve each site, local or at linked sites.
 
     A site that is ``adding`` a controller may join through any site where a controller runs.
-    ``sites`` maps each cluster to its site.
+    ``sites`` maps each cluster to its site. Test controllers serve only test systems.
     """
-    controllers = [workload for workload in workloads.values() if workload.product == CONTROLLER]
+    running = [
+        workload
+        for name, workload in workloads.items()
+        if workload.product == CONTROLLER and is_running_controller(design.workload(name))
+    ]
+    tests = _workload_names_in_test_environment(design).intersection(workloads)
+    of_all = _controllers_by_site(design, running, sites, adding)
+    in_production = [controller for controller in running if controller.name not in tests]
+    if len(in_production) == len(running) or tests.issuperset(workloads):
+        return Directories(of_all, {})
+    by_site = _controllers_by_site(design, in_production, sites, adding)
+    return Directories(by_site, dict.fromkeys(sorted(tests), of_all))
+
+
+def _controllers_by_site(
+    design: Design, controllers: Sequence[Workload], sites: Mapping[str, str], adding: Set[str]
+) -> dict[str, tuple[str, ...]]:
     directories = {
         site.name: tuple(
             controller.name
@@ -66,7 +91,7 @@ def controller_workloads_by_site(
     while alone and pending:
         partner = pending.pop(0)
         for site in [site for site in alone if are_connected_in_same_domain(design, site, partner)]:
-            homes = (workloads[name].site for name in directories[partner])
+            homes = (group.site for group in controllers if group.name in directories[partner])
             if directories[partner] and all(
                 _trust_allows_same_domain(design, site, home) for home in homes
             ):
@@ -102,7 +127,7 @@ def build_dependencies(
     design: Design,
     workloads: Mapping[str, Workload],
     listed: Mapping[str, Sequence[str]],
-    directories: Mapping[str, tuple[str, ...]],
+    directories: Directories,
 ) -> dict[str, tuple[Dependency, ...]]:
     """Return the listed and the assumed dependencies of every workload.
 
@@ -119,21 +144,25 @@ def build_dependencies(
     for name, dependency in _add_assumed_databases_and_brokers(design, workloads, graph):
         result[name].append(dependency)
     below = with_transitive_dependencies(
-        graph, (name for names in directories.values() for name in names)
+        graph, (name for name, workload in workloads.items() if workload.product == CONTROLLER)
     )
     for name, workload in workloads.items():
         if name in below:
             continue
+        by_site = directories.by_test_system.get(name, directories.by_site)
         # naming one controller means its domain
         result[name] = [
-            replace(dependency, providers=directories[workloads[dependency.providers[0]].site])
+            replace(dependency, providers=by_site[workloads[dependency.providers[0]].site])
             if dependency.kind == "directory"
             else dependency
             for dependency in result[name]
         ]
-        if directories[workload.site] and may_run_windows_server(workload):
-            result[name].append(Dependency("directory", directories[workload.site], Origin.ASSUMED))
-    return {name: tuple(dependencies) for name, dependencies in result.items()}
+        if may_run_windows_server(workload):
+            result[name].append(Dependency("directory", by_site[workload.site], Origin.ASSUMED))
+    return {
+        name: tuple(dependency for dependency in dependencies if dependency.providers)
+        for name, dependencies in result.items()
+    }
 
 
 def _add_assumed_databases_and_brokers(

@@ -89,10 +89,15 @@ def build_member_machines(reader: Reader, cluster: Cluster) -> list[Machine]:
                 bool(listed.clustered) and reader.answer_value(ROLE_WISH) not in RESTARTING
             )
             machine = replace(machine, host=listed.host, unclustered=unclustered)
+        if listed.power and reader.answer_value("product") == CONTROLLER:
+            machine = replace(machine, is_stopped_controller=True)
         members.append(machine)
     stated = 0 if members else _existing_machine_count(reader)
     size = _largest_size_per_resource(members) if members else usual
     least, most = _min_and_max_member_count(reader, layers, len(members))
+    stopped = sum(vm.is_stopped_controller for vm in members)
+    if 0 < stopped < len(members) and "nothing" not in layers and _is_count_open(reader):
+        least, most = least + stopped, most + stopped  # a partner has to be one that runs
     for number in range(len(members) + 1, most + 1):
         origin = Origin.GIVEN if number <= stated else Origin.PROPOSED
         members.append(member(number, "", size=size, origin=origin, certain=number <= least))
@@ -105,6 +110,10 @@ def build_member_machines(reader: Reader, cluster: Cluster) -> list[Machine]:
     if cluster.existing and reader.answer_value(ROLE_WISH) == "nothing":
         return [replace(vm, unclustered=True) for vm in members]
     return members
+
+
+def _is_count_open(reader: Reader) -> bool:
+    return reader.answer_value("instances") == NO_LIMIT
 
 
 def _existing_machine_count(reader: Reader) -> int:
@@ -260,8 +269,14 @@ def build_witness_machine(member: Machine, number: int) -> Machine:
 
 def _proposed_machine_like(model: Machine, **changes: Any) -> Machine:
     """Return a VM that the design adds, modelled on another VM."""
+    is_stopped = model.is_stopped_controller and changes["role"] is Role.REPLICA
     return copy_with_changed_fields(
-        model, origin=Origin.PROPOSED, host="", unclustered=False, **changes
+        model,
+        origin=Origin.PROPOSED,
+        host="",
+        unclustered=False,
+        is_stopped_controller=is_stopped,
+        **changes,
     )
 
 

@@ -7,8 +7,9 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from facts.answers import Answer
+from facts.environments import ENVIRONMENT, TESTING
 from facts.products import CONTROLLER
-from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, UNKNOWN, Value
+from facts.question_bank import NO_LIMIT, NOT_APPLICABLE, NOT_STATED, UNKNOWN, Value
 from knowledge.reasoning.resolved_answers import Answers
 from knowledge.reasoning.subject_facts import WideFact
 from knowledge.verdicts import three_valued_and, three_valued_equals, three_valued_or
@@ -55,14 +56,13 @@ class Peers(NamedTuple):
 _NO_CONTROLLER = Peers._make(NOT_APPLICABLE for _ in Peers._fields)
 
 
-def set_domain_controller_fields(
-    fact: WideFact, own: Mapping[str, Answer], design: Answers
-) -> None:
+def set_domain_controller_fields(fact: WideFact, name: str, design: Answers) -> None:
     """Set how many controllers the design has, and whether others are here or elsewhere.
 
     The fields do not apply to other products, so those do not depend on the controllers.
     """
-    peers, count = domain_controller_count_and_spread(own, design), "instances"
+    own = design.workloads[name]
+    peers, count = domain_controller_count_and_spread(name, design), "instances"
     if own["instances"].value == 1 and peers.has_neighbour in ("yes", UNKNOWN):
         # The controllers of a site are each other's partners, whichever workload lists them.
         count = "workload_instances"
@@ -93,25 +93,44 @@ def unknown_answers_behind_controller_field(
     for link in design.links if field in _NEED_A_LINK else ():
         if link.answers.get("connected") == UNKNOWN:
             yield f"link:{link.name}", "connected"
+    if field in COUNTED_FROM:
+        yield from _unknown_answers_on_who_is_served(design)
 
 
-def domain_controller_count_and_spread(own: Mapping[str, Answer], design: Answers) -> Peers:
+def _unknown_answers_on_who_is_served(design: Answers) -> Iterator[tuple[str, str]]:
+    for name, answers in design.workloads.items():
+        if answers["product"].value not in (CONTROLLER, UNKNOWN):
+            continue
+        if answers[ENVIRONMENT].value == UNKNOWN:
+            yield f"workload:{name}", ENVIRONMENT
+        elif _is_for_tests(answers, design) == UNKNOWN:
+            yield "design:", ENVIRONMENT
+    for link in design.links:
+        if link.answers.get("trust") == UNKNOWN:
+            yield f"link:{link.name}", "trust"
+
+
+def domain_controller_count_and_spread(workload: str, design: Answers) -> Peers:
     """Return what the design's controllers mean for a workload, if it may be one itself."""
+    own = design.workloads[workload]
     product, site = own["product"].value, str(own["site"].value)
     if product not in (CONTROLLER, UNKNOWN):
         return _NO_CONTROLLER
-    workloads = design.workloads.values()
-    every = [answers for answers in workloads if answers["product"].value in (CONTROLLER, UNKNOWN)]
-    further = _sites_with_unlisted_controller(design, every)
-    number = _total_controller_count(every, unlisted=len(further))
+    peers = [*_controllers_that_may_stand_in(workload, design)]
+    every = [_with_running_vms_only(workload, design), *peers]
+    further = {
+        name: shares_domain
+        for name in _sites_with_unlisted_controller(design, every)
+        if (shares_domain := _share_a_domain(design, site, name)) != "no"
+    }
+    number = _total_controller_count(every, unlisted=[*further.values()])
     there = [
         "yes" if answers["product"].value == CONTROLLER else UNKNOWN
         for answers in every
         if answers["site"].value != site
     ]
-    there += ["yes" for name in further if name != site]
-    neighbours = [answers for answers in every if answers["site"].value == site]
-    neighbours.remove(own)
+    there += [shares_domain for name, shares_domain in further.items() if name != site]
+    neighbours = [answers for answers in peers if answers["site"].value == site]
     partnered = three_valued_or([_has_remote_partner(answers, design) for answers in neighbours])
     served = three_valued_and([partnered, _has_no_copy_site(own)])
     off_hosts = site in further and design.sites[site][LOCAL_CONTROLLER].value in BESIDE_HOSTS
@@ -128,6 +147,57 @@ def domain_controller_count_and_spread(own: Mapping[str, Answer], design: Answer
     return Peers(
         number, *(UNKNOWN if (product, fact) == (UNKNOWN, "yes") else fact for fact in found)
     )
+
+
+def _controllers_that_may_stand_in(
+    workload: str, design: Answers
+) -> Iterator[Mapping[str, Answer]]:
+    """Yield the answers of the other controllers. One that is in doubt has an unknown product."""
+    served = design.workloads[workload]
+    for name, answers in design.workloads.items():
+        if name == workload or answers["product"].value not in (CONTROLLER, UNKNOWN):
+            continue
+        counts = three_valued_and(
+            [
+                "no" if design.particulars_of(name).running_controllers == 0 else "yes",
+                _share_a_domain(design, str(served["site"].value), str(answers["site"].value)),
+                _suits_environment(answers, served, design),
+            ]
+        )
+        if counts == UNKNOWN:
+            yield {**answers, "product": replace(answers["product"], value=UNKNOWN)}
+        elif counts == "yes":
+            yield _with_running_vms_only(name, design)
+
+
+def _with_running_vms_only(workload: str, design: Answers) -> Mapping[str, Answer]:
+    answers = design.workloads[workload]
+    running, count = design.particulars_of(workload).running_controllers, answers["instances"]
+    if running and isinstance(count.value, int) and count.value > running:
+        return {**answers, "instances": replace(count, value=running)}
+    return answers
+
+
+def _share_a_domain(design: Answers, site: str, other: str) -> str:
+    links = (link for link in design.links if {site, other} == {*link.between})
+    trust = next((link.answers.get("trust") for link in links), None)
+    return three_valued_equals(trust or "same-domain", "same-domain")
+
+
+def _suits_environment(
+    controller: Mapping[str, Answer], served: Mapping[str, Answer], design: Answers
+) -> str:
+    """Return whether a controller is in production, or the workload is for tests as well."""
+    if controller[ENVIRONMENT].value == served[ENVIRONMENT].value == NOT_STATED:
+        return "yes"
+    in_production = three_valued_equals(_is_for_tests(controller, design), "no")
+    return three_valued_or([in_production, _is_for_tests(served, design)])
+
+
+def _is_for_tests(workload: Mapping[str, Answer], design: Answers) -> str:
+    stated = workload[ENVIRONMENT].value
+    environment = design.design[ENVIRONMENT].value if stated == NOT_STATED else stated
+    return three_valued_equals(environment, TESTING)
 
 
 def _has_remote_partner(workload: Mapping[str, Answer], design: Answers) -> str:
@@ -181,9 +251,12 @@ def _controller_count_at_own_site(workload: Mapping[str, Answer]) -> Value:
     return machines
 
 
-def _total_controller_count(listed: Sequence[Mapping[str, Answer]], *, unlisted: int) -> Value:
+def _total_controller_count(
+    listed: Sequence[Mapping[str, Answer]], *, unlisted: Sequence[str]
+) -> Value:
     numbers = [_controller_count_including_remote(answers) for answers in listed]
-    known = unlisted + sum(count for count in numbers if isinstance(count, int))
+    numbers += (1 if counts == "yes" else UNKNOWN for counts in unlisted)
+    known = sum(count for count in numbers if isinstance(count, int))
     # unknown answers can only raise the count
     return UNKNOWN if UNKNOWN in numbers and known < _SEVERAL else known
 

@@ -106,7 +106,7 @@ def workload_fact_cache_inputs(name: str, design: Design, answers: Answers) -> t
         [target for target in possible_second_copy_sites(answers, name) if target],
     )
     links = tuple(design.link(site, target) for target in targets)
-    controllers = domain_controller_count_and_spread(own, answers)
+    controllers = domain_controller_count_and_spread(name, answers)
     surroundings = [
         answers.sites[target][question] for target in targets for question in _READ_THERE
     ]
@@ -144,7 +144,7 @@ def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> Wid
     fact.set_from_fact(date_fact(answers.as_of))
     for source in override_facts(design.workload(name).overrides, entity):
         fact.set_from_fact(source)
-    set_domain_controller_fields(fact, own, answers)
+    set_domain_controller_fields(fact, name, answers)
     _set_backup_age_fields(
         fact, _backup_intervals_for_domain_controller(own, answers.sites[site]), f"site:{site}"
     )

@@ -15,7 +15,7 @@ _DAG = "dag-needs-matching-members"
 _GROUP = "availability-group-without-a-common-domain"
 _CONTROLLERS = "controllers-replicate-within-their-domain"
 _FILES = "dfs-replication-needs-ntfs-and-one-forest"
-_OTHER_DOMAINS = ("trusted", "untrusted", "workgroup")
+OTHER_DOMAINS = ("trusted", "untrusted", "workgroup")
 
 
 def cross_domain_copy_fault_rows(blueprint: Blueprint) -> Iterator[Row]:
@@ -48,7 +48,7 @@ def _domain_requirement_record(workload: Workload) -> str:
 def _domain_fault_status_and_reason(
     workload: Workload, link: Link, record: str
 ) -> tuple[Status, str] | None:
-    if link.trust not in _OTHER_DOMAINS:
+    if link.trust not in OTHER_DOMAINS:
         # guests can join a domain although their hosts do not, but no answer says so
         return (Status.AT_RISK, "domain-unconfirmed") if link.workgroup_hosts else None
     if record == _FILES:

@@ -17,7 +17,7 @@ _RELEASE = "extended-replication-from-2012r2"
 def extended_replication_fault_rows(blueprint: Blueprint) -> Iterator[Row]:
     """Yield a row for each workload whose extended replication cannot be built or used."""
     for site, workload in third_site_copies_without_controller(blueprint):
-        if not blueprint.has_controller_for_domain(site, workload.site):
+        if not blueprint.has_controller_for_domain(site, workload.site, workload.name):
             yield Row(
                 workload=workload.name,
                 cluster=blueprint.clusters_at(site)[0].name,

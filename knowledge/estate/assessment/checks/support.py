@@ -427,7 +427,7 @@ def _rows_for_exchange_without_controller(
 
     There are no rows if the design lists no controller of the domain at all.
     """
-    controllers = [blueprint.workloads[name] for name in blueprint.directories[workload.site]]
+    controllers = [blueprint.workloads[name] for name in blueprint.directory_of(workload)]
     if not controllers:
         return
     running = (Role.MEMBER, Role.STANDBY)
@@ -435,7 +435,8 @@ def _rows_for_exchange_without_controller(
         controller.outside_controller or controller.undecided for controller in controllers
     )
     for cluster in sorted({vm.cluster for vm in workload.machines_in_roles(*running)}):
-        if not blueprint.has_controller_for_domain(blueprint.clusters[cluster].site, workload.site):
+        site = blueprint.clusters[cluster].site
+        if not blueprint.has_controller_for_domain(site, workload.site, workload.name):
             status = Status.AT_RISK if in_doubt else Status.NOT_MET
             yield _support_row_for_fault(
                 workload.name, cluster, _Fault(Cause.NO_CONTROLLER_AT_SITE, _CATALOG, (), status)

@@ -33,7 +33,7 @@ def facts_and_votes_in_isolation(
     votes = _guest_votes_in_isolation(blueprint, workload) if group and group.votes else None
     if votes and votes.quorum_outcome != YES:
         facts.add("votes-in-minority")
-    placed = blueprint.directories[site.name] or site.outside_controller or site.workgroup_hosts
+    placed = blueprint.directory_of(workload) or site.outside_controller or site.workgroup_hosts
     if worst and not placed and may_run_windows_server(workload):
         facts.add("directory-unplaced")
     return frozenset(facts), votes
@@ -49,7 +49,7 @@ def is_remote_provider_usable_in_isolation(
     """
     provider = blueprint.workloads[name]
     if dependency.kind == "directory" or provider.product == CONTROLLER:
-        return blueprint.has_controller_for_domain(site, provider.site)
+        return blueprint.has_controller_for_domain(site, provider.site, name)
     # a member of a group with votes would be in the minority here
     active = (
         provider.copy and provider.copy.automatic and not (provider.group and provider.group.votes)

@@ -347,9 +347,7 @@ class Estate:
     ) -> bool:
         if workload.product != CONTROLLER:
             return False
-        peers = [
-            self.blueprint.workloads[name] for name in self.blueprint.directories[workload.site]
-        ]
+        peers = [self.blueprint.workloads[name] for name in self.blueprint.directory_of(workload)]
         # nobody has said where a controller outside the design stands
         reaches_servers = failure.id in ("site", *PLACES) or failure.cuts_off_site
         in_doubt = worst and reaches_servers
@@ -357,12 +355,12 @@ class Estate:
             return True
         if any(
             site.outside_controller
-            and workload.name in self.blueprint.directories[site.name]
+            and workload.name in self.blueprint.directories_for(workload.name)[site.name]
             and not (site.name == failure.site and reaches_servers)
             for site in self.blueprint.sites.values()
         ):
             return True
-        controllers = self.blueprint.controllers_of_site_domain(workload.site)
+        controllers = self.blueprint.controllers_of_site_domain(workload.site, workload.name)
         return self._does_any_controller_survive(controllers, failure, all_hosts_stop)
 
     def keeps_local_controller(
@@ -375,12 +373,12 @@ class Estate:
         blueprint, site = self.blueprint, workload.site
         if site == failure.site and failure.cuts_off_site:
             return False
-        peers = (blueprint.workloads[name] for name in blueprint.directories[site])
+        peers = (blueprint.workloads[name] for name in blueprint.directory_of(workload))
         outside = any(peer.outside_controller and peer.site == site for peer in peers)
         # a server beside the hosts may stand in the building that is lost
         if outside or (blueprint.sites[site].outside_controller and failure.id not in PLACES):
             return failure.id != "site"
-        controllers = blueprint.controllers_of_site_domain(site)
+        controllers = blueprint.controllers_of_site_domain(site, workload.name)
         local = (vm for vm in controllers if blueprint.clusters[vm.cluster].site == site)
         return self._does_any_controller_survive(local, failure, not facts.isdisjoint(_TOTAL))
 

@@ -133,7 +133,7 @@ class _SchedulePlanner:
         shortest_s = figure(SITE_LINK, "shortest_s")
         if not running > {workload.site}:
             return Schedule(shortest_s, Origin.PROPOSED)
-        peers = (workload.name, *self._blueprint.directories[workload.site])
+        peers = (workload.name, *self._blueprint.directory_of(workload))
         needs = [self._question_needing_short_link(name) for name in peers]
         interval_s = shortest_s if any(needs) else figure(SITE_LINK, "default_s")
         return Schedule(interval_s, Origin.ASSUMED, needs[0])
@@ -141,7 +141,7 @@ class _SchedulePlanner:
     def _sites_with_controllers(self, workload: Workload) -> tuple[set[str], set[str]]:
         """Return the sites with a domain controller of the domain, and those with one today."""
         blueprint, sites, running = self._blueprint, set(), set()
-        for vm in blueprint.controllers_of_site_domain(workload.site):
+        for vm in blueprint.controllers_of_site_domain(workload.site, workload.name):
             cluster = blueprint.clusters[vm.cluster]
             sites.add(cluster.site)
             if cluster.existing and vm.origin is not Origin.PROPOSED:

@@ -6,13 +6,15 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 
 from facts.answers import workload_answers
+from facts.controllers import count_running_listed_vms, is_controller_for, is_running_controller
 from facts.design import Design, Entity
 from facts.environments import TESTING, environment_of
 from facts.question_bank import PROPOSE, Value
 from facts.tiers import SURVIVE_ISOLATION
 from facts.versions.signed_versions import binding_signed_design, signed_entities_by_present_name
 from knowledge.advice import Advice
-from knowledge.estate.blueprint.model import CONTROLLER, NOT_WINDOWS_SERVER
+from knowledge.estate.assessment.checks.domains import OTHER_DOMAINS
+from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, NOT_WINDOWS_SERVER
 from knowledge.estate.blueprint.third_sites import third_site_copies_without_controller
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.dependencies import are_connected_in_same_domain
@@ -46,7 +48,7 @@ def with_proposed_domain_controllers(design: Design) -> Design:
     for workload in design.workloads:
         answers = answers_with_proposals(design, "workload", workload)
         if not (
-            answers.get("product") == CONTROLLER
+            is_running_controller(workload)
             and answers.get("deployment", PROPOSE) == PROPOSE
             and may_propose_protection(design, workload)
             and wishes_allow_guest_layer(workload, "application")
@@ -62,9 +64,27 @@ def with_proposed_domain_controllers(design: Design) -> Design:
             proposed[f"workload:{workload.name}"] = partners | ({"instances": 1} if alone else {})
         elif _has_several_controllers(workload) or _lacks_second_controller(design, workload):
             proposed[f"workload:{workload.name}"] = partners
-    return _without_needless_replicas(
+    design = _without_needless_replicas(
         _with_one_remote_partner(with_proposed_answers(design, proposed))
     )
+    return with_proposed_answers(design, _propose_replicas_at_other_domains(design))
+
+
+def _propose_replicas_at_other_domains(design: Design) -> Proposed:
+    """Propose Hyper-V Replica for controllers whose second site cannot run a partner of theirs."""
+    proposed: Proposed = {}
+    for workload in filter(is_running_controller, design.workloads):
+        answers = answers_with_proposals(design, "workload", workload)
+        if (
+            answers.get("deployment") == _SEVERAL
+            and _must_survive_site_and_has_copy_site(design, workload)
+            and design.link(str(answers.get("site")), str(answers[TARGET])).answers.get("trust")
+            in OTHER_DOMAINS
+            and may_propose_protection(design, workload)
+            and not preferred_copy_kinds(workload)
+        ):
+            proposed[f"workload:{workload.name}"] = {"wishes.second_copy": HYPER_V_REPLICA}
+    return proposed
 
 
 def _without_needless_replicas(design: Design) -> Design:
@@ -138,14 +158,14 @@ def _lacks_second_controller(design: Design, workload: Entity) -> bool:
 def _has_neighbour(design: Design, workload: Entity) -> bool:
     """Return whether another workload has a controller at the same site."""
     return any(
-        other is not workload and other.answers.get("product") == CONTROLLER
+        other is not workload and is_controller_for(design, other, user=workload)
         for other in design.workloads_at(str(workload.answers.get("site")))
     )
 
 
 def _with_one_remote_partner(design: Design) -> Design:
     """Withdraw the proposed copy of each controller whose neighbour has a partner at that site."""
-    served: set[tuple[Value, Value]] = set()
+    served: set[tuple[Value, Value, str]] = set()
     proposed = dict(design.proposed)
     controllers = (own for own in design.workloads if own.answers.get("product") == CONTROLLER)
     for workload in sorted(controllers, key=_is_copy_open):  # a stated copy serves the others
@@ -156,7 +176,7 @@ def _with_one_remote_partner(design: Design) -> Design:
             and _must_survive_site_and_has_copy_site(design, workload)
             and preferred_copy_kinds(workload) <= {"application"}
         ):
-            route = (answers["site"], answers[TARGET])
+            route = (answers["site"], answers[TARGET], environment_of(design, workload))
             if route in served and _is_copy_open(workload):
                 name = f"workload:{workload.name}"
                 proposed[name] = {
@@ -193,9 +213,9 @@ def third_sites_needing_a_controller(advice: Advice) -> set[str]:
 def _with_controllers_for_isolated_sites(design: Design) -> Design:
     """Propose a controller for each planned site whose domain members must run while cut off."""
     controllers = [
-        answers_with_proposals(design, "workload", workload)
+        workload
         for workload in design.workloads
-        if workload.answers.get("product") == CONTROLLER and "site" in workload.answers
+        if is_running_controller(workload) and "site" in workload.answers
     ]
     proposed: Proposed = {}
     for site in design.sites:
@@ -204,9 +224,13 @@ def _with_controllers_for_isolated_sites(design: Design) -> Design:
         if not _needs_directory_when_isolated(design, site):
             continue
         peers = [
-            peer
+            answers_with_proposals(design, "workload", peer)
             for peer in controllers
-            if are_connected_in_same_domain(design, site.name, str(peer["site"]))
+            if are_connected_in_same_domain(design, site.name, str(peer.answers["site"]))
+            if all(
+                is_controller_for(design, peer, user=user)
+                for user in design.workloads_at(site.name)
+            )
         ]
         if peers and not any(_controller_runs_at_site(peer, site.name) for peer in peers):
             proposed[f"site:{site.name}"] = {LOCAL_CONTROLLER: "add"}
@@ -237,16 +261,16 @@ def _controller_runs_at_site(controller: Mapping[str, Value], site: str) -> bool
 def _has_several_controllers(workload: Entity) -> bool:
     """Return whether a workload has several controllers, which then replicate one domain."""
     count = workload.answers.get("instances")
-    return len(workload.machines) > 1 or (isinstance(count, int) and count > 1)
+    return count_running_listed_vms(workload) > 1 or (isinstance(count, int) and count > 1)
 
 
 def _is_only_controller_of_domain(design: Design, workload: Entity) -> bool:
     answers, site = workload.answers, str(workload.answers.get("site", ""))
-    if len(workload.machines) > 1 or answers.get("directory.outside", "no") != "no":
+    if count_running_listed_vms(workload) > 1 or answers.get("directory.outside", "no") != "no":
         return False
     others = (
         other.name != workload.name
-        and other.answers.get("product") == CONTROLLER
+        and is_controller_for(design, other, user=workload)
         and "site" in other.answers
         and are_connected_in_same_domain(design, site, str(other.answers["site"]))
         for other in design.workloads

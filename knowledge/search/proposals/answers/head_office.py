@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from facts.controllers import is_controller_for
 from facts.design import Design, Entity
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.estate.planning.dependencies import are_connected_in_same_domain
@@ -32,12 +33,13 @@ def propose_copies_at_head_office(design: Design, branch: Entity) -> Proposed:
     target = head_office_for_branch(design, branch)
     if not target:
         return {}
-    has_controller = are_connected_in_same_domain(design, branch.name, target) and any(
-        workload.answers.get("product") == CONTROLLER for workload in design.workloads_at(target)
-    )
+    shares_domain = are_connected_in_same_domain(design, branch.name, target)
     proposed: Proposed = {}
     for workload in design.workloads_at(branch.name):
         answers = answers_with_proposals(design, "workload", workload)
+        has_controller = shares_domain and any(
+            is_controller_for(design, other, user=workload) for other in design.workloads_at(target)
+        )
         if (
             TARGET in answers
             or not is_copy_site_open(workload)

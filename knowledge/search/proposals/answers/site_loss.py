@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from itertools import permutations
 
 from facts.answers import departs, site_answers, workload_answers
+from facts.controllers import is_controller_for
 from facts.dependencies import resolve_dependencies
 from facts.design import Design, Entity
 from facts.question_bank import UNKNOWN, Value
@@ -261,9 +262,7 @@ class _CopyPlanner:
     def has_peer_controller_at(self, workload: Entity, target: str) -> bool:
         """Return whether a workload is a controller whose domain already has one at the target."""
         is_controller = workload.answers.get("product") == CONTROLLER
-        return is_controller and self._home_domain_has_controller_at(
-            _home_site_name(workload), target
-        )
+        return is_controller and self._has_controller_at(workload, target)
 
     def best_connected_copy_site(self, workload: Entity) -> str:
         """Return the best connected site for a workload's copy.
@@ -309,11 +308,11 @@ class _CopyPlanner:
             if needed not in products:
                 yield from self._by_product.get((needed, home), ())
         in_domain = answers.get("guest_system") not in NOT_WINDOWS_SERVER or CONTROLLER in products
-        controllers = self._by_product.get((CONTROLLER, home), [])
+        controllers = self._controllers_for(workload, home)
         surviving = [
             controller for controller in controllers if _must_survive_site_loss(controller)
         ]
-        if in_domain and (surviving or not self._home_domain_has_controller_at(home, target)):
+        if in_domain and (surviving or not self._has_controller_at(workload, target)):
             yield from (surviving or controllers)[:1]
 
     def _sites_other_than_home(self, workload: Entity) -> list[Entity]:
@@ -322,13 +321,15 @@ class _CopyPlanner:
     def _link_answers(self, site: str, other: str) -> Mapping[str, str | int]:
         return self._design.link(site, other).answers
 
-    def _home_domain_has_controller_at(self, home: str, site: str) -> bool:
-        """Return whether a controller of the domain at ``home`` already runs at a site."""
-        runs_there = (CONTROLLER, site) in self._by_product or site in self._with_own_controller
-        return (
-            runs_there
-            and self._link_answers(home, site).get("trust", "same-domain") == "same-domain"
-        )
+    def _controllers_for(self, workload: Entity, site: str) -> list[Entity]:
+        listed = self._by_product.get((CONTROLLER, site), ())
+        return [other for other in listed if is_controller_for(self._design, other, user=workload)]
+
+    def _has_controller_at(self, workload: Entity, site: str) -> bool:
+        """Return whether a controller that can serve a workload already runs at a site."""
+        runs_there = site in self._with_own_controller or self._controllers_for(workload, site)
+        trust = self._link_answers(_home_site_name(workload), site).get("trust", "same-domain")
+        return bool(runs_there) and trust == "same-domain"
 
 
 def _home_site_name(workload: Entity) -> str:
