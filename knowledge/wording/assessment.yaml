@@ -252,6 +252,8 @@ reason.disk-without-reserve: {en: "The disks fit, but with checkpoints, logs and
 reason.line-to-order: {en: "No bandwidth is specified, so a WAN link that carries the changes is on the order list.", ja: 帯域幅の記入がないため、変更量を転送できる回線を調達品一覧に含めている。}
 reason.line-without-room-for-backup: {en: "The WAN link may not have enough room for the off-site backup.", ja: "遠隔地バックアップを転送する帯域幅が不足するおそれがある。"}
 reason.line-too-slow: {en: The WAN link cannot send the changes of a day within a day., ja: 1 日分の変更を 1 日で転送できない。}
+reason.line-slower-than-writes: {en: "Each write waits for the WAN link, which is slower than the specified writes of the busy hours.", ja: "書き込みのたびに回線の応答を待つが、回線の帯域幅が、変更の多い時間帯の書き込み量に足りない。"}
+reason.ports-slower-than-writes: {en: "Synchronous replication sends at least {needed} Mbps through a host, whose ports carry {limit} Mbps.", ja: "同期レプリケーションでは、ホスト 1 台あたり {needed} Mbps 以上を転送するが、ポートの速度は {limit} Mbps である。"}
 reason.line-behind-in-peaks: {en: Replication can fall behind in busy hours., ja: 変更の多い時間帯に、複製が遅れるおそれがある。}
 reason.line-without-growth: {en: "Enough today, but without our usual margin for growth.", ja: 現状では足りるが、回線に見込む増加分の余裕がない。}
 reason.guest-too-old: {en: "Windows Server {guest} is not supported as a guest on {host} hosts.", ja: "Windows Server {guest} は、{host} のホストのゲストとしてサポートされない。"}
@@ -447,9 +449,10 @@ hint.generic-role-sees-little: {en: "Use a generic script that checks the applic
 hint.data-outside-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
 hint.proposed-rate-is-very-high: {en: "Allow more time for the restore, or have the supplier prove the throughput by a timed restore.", ja: "復元の許容時間を延ばすか、調達先による実測で復元速度を確認する。"}
 hint.stated-rate-exceeds-the-ports: {en: "Give the hosts faster ports, or allow more time for the restore.", ja: "ホストのポートを高速にするか、復元の許容時間を長くする。"}
+hint.ports-slower-than-writes: {en: "Give the hosts faster ports, or replicate asynchronously.", ja: "ホストのポートを高速にするか、非同期レプリケーションにする。"}
 hint.backups-exceed-the-ports: {en: "Give the hosts faster ports, or measure the daily change and enter it.", ja: "ホストのポートを高速にするか、1 日の変更量を実測して確認する。"}
 hint.proposed-rate-exceeds-the-ports: {en: "Give the hosts ports of 10 Gbps, or allow more time for the restore.", ja: "ホストのポートを 10 Gbps にするか、復元の許容時間を長くする。"}
-hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects.", ja: "バックアップ サーバーを、保護対象のホストの外部に配置する。"}
+hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects, and outside the site if it has to restore after a disaster.", ja: "バックアップ サーバーを、保護対象のホストの外部 (被災後の復元にも使用する場合はサイトの外部) で稼働させる。"}
 hint.gpu-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-s2d-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-not-listed-for-shared-gpu: {en: "Upgrade the guest OS, or assign a whole GPU.", ja: "ゲスト OS をアップグレードするか、GPU を 1 枚ずつ割り当てる。"}
@@ -528,6 +531,7 @@ proviso.replication: {en: "the replication of {whom} being set up as designed", 
 proviso.outside-data: {en: "storage for {gb} GB of data outside the virtual disks of {machines}", ja: "{machines}の仮想ディスク外にあるデータ ({gb} GB) の格納先の確保"}
 proviso.settings: {en: "{settings} being switched on", ja: "{settings}の有効化"}
 proviso.switch-speed: {en: "switches at {sites} that carry the faster ports", ja: "{sites}の既設スイッチが増速後のポートに対応すること"}
+proviso.peak-writes: {en: "the WAN link from {sites} carrying the peak writes of {whom}", ja: "{sites}からの回線で{whom}のピーク時の書き込みを転送できること"}
 presumed.backup.log_minutes: {en: "Longest interval of log shipping in minutes", ja: "ログ配布の間隔の上限 (分)"}
 setting.volumes.encryption: {en: "BitLocker at {whom}", ja: "{whom}の BitLocker"}
 setting.second_copy.back_to: {en: "the required recovery points of {whom}", ja: "{whom}に必要な回復ポイント"}

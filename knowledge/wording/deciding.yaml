@@ -16,6 +16,7 @@ restore-hosts.restore: {en: "They have to read the off-site backup at {mbps} Mbp
 restore-hosts.send: {en: "Sending the backups takes {mbps} Mbps. No WAN link is ordered for this.", ja: "バックアップの転送には {mbps} Mbps を使用する。これに必要な回線は調達品に含まない。"}
 restore-hosts.within: {en: "The recovery time assumes that the hosts are ready within {hours} h.", ja: "復旧時間は、代替のホストを {hours} 時間以内に用意できることを前提とする。"}
 restore-hosts.place: {en: "The backup at {sites} is restored there, so the hosts need room, power and access for the users there.", ja: "{sites}に保管したバックアップは現地で復元するため、代替のホストの設置場所、電源、利用者からの接続経路が現地に必要である。"}
+restore-hosts.server: {en: "The restore also needs a backup server that is not lost with {sites}.", ja: "復元には、{sites}とともに被災しないバックアップ サーバーも必要である。"}
 each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 unstated.witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}
 none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断を要する事項はない。"}
@@ -38,6 +39,7 @@ replication.advice: {en: "The result assumes the following. {presumed}.", ja: "�
 settings.advice: {en: "The requirements need {settings}; today's setting is not known.", ja: "要件を満たすには{settings}が必要であるが、現在の設定は未確認である。"}
 switch-speed.advice: &switch-speed {en: "No switches are then ordered. Each of the faster ports needs a switch port of that speed.", ja: "この場合、スイッチは調達しない。増速するポートごとに、同じ速度のスイッチ ポートが必要である。"}
 switch-speed.optional: *switch-speed
+peak-writes.advice: {en: "Each write waits for this link, and the daily change does not show the peak. Measure it under load.", ja: "書き込みのたびに回線の応答を待つ。ピークは 1 日の変更量からはわからないため、負荷をかけて実測する。"}
 azure-controller.advice: {en: "With several domain controllers, Microsoft requires one in Azure or at another site, besides the replica of Site Recovery.", ja: "ドメイン コントローラーが複数ある場合、Microsoft は Site Recovery のレプリカとは別に、Azure または別のサイトへの 1 台の設置を求めている。"}
 dhcp.advice: {en: "Azure assigns addresses only to its own VMs. Clients elsewhere need another DHCP server, such as their router.", ja: "Azure がアドレスを割り当てるのは Azure 上の仮想マシンだけである。それ以外のクライアントには、ルーターなど別の DHCP サーバーが必要になる。"}
 azure-line.advice: {en: "After a disaster, systems in Azure and systems there need each other, over a VPN or ExpressRoute.", ja: "被災後は、Azure 上のシステムと同サイトのシステムが、VPN または ExpressRoute で相互に通信する。"}

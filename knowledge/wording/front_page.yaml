@@ -40,6 +40,7 @@ in-guests: {en: "For {whom}, we add redundancy inside the guests ({method}).", j
 copies: {en: "Replication to {target} covers {vms} at {sources}.", ja: "{sources}の仮想マシン{vms}を、{target}に複製する。"}
 copies.standby: {en: "Further servers run at {target} for {whom}.", ja: "{whom}は、{target}でもサーバーを稼働させる。"}
 copies.many: {en: "Replicas are kept at several sites.", ja: "レプリカは、複数のサイトに分けて置く。"}
+synchronous: {en: "Each write of {whom} waits for the other site.", ja: "{whom}は、書き込みのたびに相手サイトの応答を待つ。"}
 
 column.event: {en: Event, ja: 事象}
 column.whom: {en: VMs, ja: 対象}

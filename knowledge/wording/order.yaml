@@ -248,6 +248,9 @@ spec.mirrored-drives: {en: "{drives} mirrored drives (SSD, {drive_gb} GB)", ja: 
 spec.pass-through: {en: "drives attached directly or by a pass-through HBA", ja: "ドライブは直結またはパススルー HBA で接続"}
 spec.power-loss: {en: "SSDs with power-loss protection", ja: "SSD は電源喪失保護付き"}
 spec.replica-logs: {en: "flash for the log volumes of Storage Replica", ja: "記憶域レプリカのログ用にフラッシュ領域を含む"}
+spec.round-trip: {en: "a round trip of {ms} ms at most", ja: "往復遅延 {ms} ms 以下"}
+spec.flash-logs: {en: "needs flash for the logs at both ends", ja: "両拠点でログ用のフラッシュ領域が必要"}
+spec.measure-peak: {en: "measure the peak writes before ordering", ja: "発注前にピーク時の書き込み量を実測"}
 spec.array-ports: {en: "{n} host ports ({of})", ja: "ホスト接続用 {n} ポート ({of})"}
 spec.one-port: {en: "one {of} port", ja: "{of} 1 ポート"}
 spec.always.usb-server: {en: "connects USB devices to VMs over the network", ja: "USB デバイスをネットワーク経由で仮想マシンに接続"}

@@ -264,6 +264,7 @@ note.condition.witness: {en: "Condition: a witness", ja: "条件: クォーラ�
 note.condition.round-trip: {en: "Condition: a short round trip", ja: "条件: 建物間の往復遅延"}
 note.condition.networks: {en: "Condition: redundant adapters", ja: "条件: NIC の冗長化"}
 note.condition.switch-speed: {en: "Condition: fast switches", ja: "条件: スイッチの速度"}
+note.condition.peak-writes: {en: "Condition: link carries the peak", ja: "条件: ピーク時の帯域幅"}
 note.condition.replication: {en: "Condition: replication is set up", ja: "条件: レプリケーションの構成"}
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 

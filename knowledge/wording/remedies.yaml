@@ -31,7 +31,7 @@ shared_data_backup.in-guests: {en: "back up the shared data of {who} inside the 
 offsite.azure.yes: {en: "replicate from {who} to Azure with Azure Site Recovery", ja: "Azure Site Recovery で{who}から Azure にレプリケートする"}
 offsite.new_store.third-place: {en: "keep the off-site backup of {who} at a third location or in the cloud, and arrange the bandwidth for its restore separately", ja: "{who}の遠隔地バックアップを第 3 の拠点またはクラウドに保管し、復元に必要な帯域を別途確保する"}
 offsite.backup.yes: {en: "keep backups outside {who} and restore from them", ja: "{who}の外部にバックアップを保管し、そこから復元する"}
-backup.server.no: {en: "move the backup software from {who} to a server outside these hosts", ja: "{who}のバックアップ ソフトウェアを、これらのホストの外部のサーバーに移す"}
+backup.server.no: {en: "move the backup software from {who} to a server outside these hosts, and outside the site if it has to restore after a disaster", ja: "{who}のバックアップ ソフトウェアを、これらのホストの外部 (被災後の復元にも使用する場合はサイトの外部) のサーバーへ移す"}
 connected.yes: {en: "provide a WAN link between the sites ({who})", ja: "サイト間 ({who}) に回線を用意する"}
 round_trip.up-to-5: {en: "provide a WAN link with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
 directory.outside.yes: {en: "keep a domain controller for {who} outside these hosts", ja: "{who}のドメイン コントローラーを、これらのホストの外部にも置く"}

@@ -194,3 +194,6 @@ unstated-switch-speed: {en: "Switches for the faster ports", ja: "増速する�
 unstated-switch-speed.fact: {en: the existing switches carry this speed, ja: 既設のスイッチがこの速度に対応している}
 unstated-switch-speed.add: {en: "Order switches of that speed.", ja: "同じ速度のスイッチを調達する。"}
 unstated-switch-speed.add.note: {en: "Faster adapters gain nothing on slower switches.", ja: "スイッチが低速のままでは、NIC を増速しても効果がない。"}
+unstated-peak-writes: {en: "Bandwidth for synchronous replication", ja: "同期レプリケーションの帯域幅"}
+unstated-peak-writes.fact: {en: the WAN link carries the peak writes, ja: 回線がピーク時の書き込みを転送できる}
+unstated-peak-writes.deny: {en: "It is too slow for them.", ja: "帯域幅が足りない。"}

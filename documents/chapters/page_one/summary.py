@@ -8,6 +8,7 @@ from documents.chapters import purchase, scope
 from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, plan, planned_changes, requirements
+from documents.chapters.page_one.copy_remarks import remarks_on_copies
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.chapters.page_one.topology import fenced_mermaid_flowchart
 from documents.writing.context import Context
@@ -108,6 +109,7 @@ def _opening_paragraph(context: Context) -> str:
         escape(plan_outcome_sentence(advice, language)),
         _hosts_per_site_sentences(context),
         *_copy_destination_sentences(context),
+        *remarks_on_copies(context),
         _added_guest_methods_sentences_if_few(context, without=names),
     ]
     if opposed:

@@ -97,6 +97,7 @@ class Cause(StrEnum):
     BACKUPS_EXCEED_PORTS = "backups-exceed-the-ports"
     DATA_OUTSIDE_BACKUP = "data-outside-backup"
     SPARE_NEEDS_CLUSTER = "spare-needs-cluster"
+    PORTS_SLOWER_THAN_WRITES = "ports-slower-than-writes"
 
     # Answers and configuration
     ANSWER_MISSING = "answer-missing"

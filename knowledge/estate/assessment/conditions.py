@@ -20,6 +20,8 @@ from knowledge.estate.blueprint.model import (
 from knowledge.estate.blueprint.parts import AZURE, Ownership, Part
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.statements import Statement
+from knowledge.estate.capacity.replication import link_must_be_ordered, replications_between_sites
+from knowledge.estate.capacity.synchronous_writes import PEAK_WRITES, synchronous_workloads_by_route
 from knowledge.estate.planning.dependencies import may_run_windows_server
 from knowledge.estate.planning.offsite import must_survive_only_host
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
@@ -111,6 +113,7 @@ def conditions_on_unstated_facts(
         *conditions_on_outside_data(blueprint),
         *_conditions_on_running_settings(blueprint),
         *_conditions_on_switch_speed(blueprint),
+        *_conditions_on_peak_writes(blueprint),
     )
 
 
@@ -316,6 +319,17 @@ def _conditions_on_switch_speed(blueprint: Blueprint) -> Iterator[Condition]:
                 settings=terms.faster_ports,
                 is_advice="switches" not in terms.owned,
             )
+
+
+def _conditions_on_peak_writes(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each site whose writes wait for a slower link than we would order."""
+    waiting = synchronous_workloads_by_route(blueprint)
+    for link in replications_between_sites(blueprint) if waiting else ():
+        workloads = waiting.get((link.source, link.target), ())
+        mbps = link.line or (link.sold_mbps if link_must_be_ordered(blueprint, link) else 0)
+        if workloads and mbps and link.least_write_mbps <= mbps < figure(PEAK_WRITES, "least_mbps"):
+            names = tuple(workload.name for workload in workloads)
+            yield Condition(Proviso.PEAK_WRITES, sites=(link.source,), workloads=names)
 
 
 def conditions_on_outside_data(blueprint: Blueprint) -> Iterator[Condition]:

@@ -28,6 +28,7 @@ from knowledge.estate.assessment.checks.load import cluster_load_rows, site_link
 from knowledge.estate.assessment.checks.offsite import (
     MAX_NAMED,
     azure_bandwidth_rows_and_skipped_checks,
+    blame_ports_for_slow_restores,
     mark_missing_offsite_figures,
     offsite_recoveries,
 )
@@ -41,6 +42,7 @@ from knowledge.estate.assessment.checks.support import (
 )
 from knowledge.estate.assessment.checks.vendor_figures import mark_missing_vendor_figures
 from knowledge.estate.assessment.checks.vendor_quorum import vendor_quorum_rows
+from knowledge.estate.assessment.checks.write_ports import rows_for_ports_slower_than_writes
 from knowledge.estate.assessment.conditions import (
     Condition,
     one_condition_of_each_kind,
@@ -312,6 +314,7 @@ def evaluate(blueprint: Blueprint) -> Assessment:
         *extended_replication_fault_rows(blueprint),
         *vendor_quorum_rows(blueprint),
         *cluster_limit_rows(blueprint),
+        *rows_for_ports_slower_than_writes(blueprint),
         *_refusal_and_bad_dependency_rows(blueprint),
         *inventory_problem_rows(blueprint),
         *_checks_skipped_as_out_of_scope(blueprint),
@@ -352,6 +355,7 @@ def _downgrade_for_missing_figures_and_denials(estate: Estate, rows: list[Row]) 
     copy or another vendor's product. Figures of hosts and links are checked separately.
     """
     blueprint = estate.blueprint
+    rows = list(blame_ports_for_slow_restores(estate.offsite, rows))
     known = mark_missing_vendor_figures(
         blueprint, mark_missing_offsite_figures(blueprint, estate.offsite, rows)
     )

@@ -37,6 +37,7 @@ class Proviso(StrEnum):
     DHCP = "dhcp"
     AZURE_CONTROLLER = "azure-controller"
     SWITCH_SPEED = "switch-speed"
+    PEAK_WRITES = "peak-writes"
 
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)

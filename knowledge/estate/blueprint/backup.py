@@ -73,6 +73,8 @@ class OffsiteBackup:
     """``send_mbps`` with the growth that an assumed daily change leaves out."""
     least_age_s: int | None = None
     """``age_s`` at the low end of an assumed daily change, if its link is too slow for the rest."""
+    ports_mb_s: int | None = None
+    """What its ports at a second site reliably carry, if that is less than ``restore_mb_s``."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -144,10 +144,10 @@ class _Providers:
             return place_of_site(workload.site)
         if workload.offsite and workload.offsite.is_in_azure:
             return AZURE
-        return next(
-            (place_of_site(target) for _, target in self._blueprint.replication_hops(workload)),
-            None,
-        )
+        for _, target in self._blueprint.replication_hops(workload):
+            return place_of_site(target)
+        backup = self._blueprint.sites[lost].backup.offsite
+        return backup.place if workload.offsite and backup and backup.place.site else None
 
     def _controller_places_after_site_loss(
         self, providers: tuple[str, ...], lost: str

@@ -70,6 +70,8 @@ class Link:
     workgroup_hosts: bool = False
     has_accepted_upgrade: bool = False
     """Whether a signed order replaces the link. It is judged at ``mbps`` until that is planned."""
+    was_signed_too_slow_for_writes: bool = False
+    """Whether a signed order has it for synchronous replication, but sized by the daily change."""
 
 
 @dataclass(frozen=True, slots=True)

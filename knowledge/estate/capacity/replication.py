@@ -19,6 +19,11 @@ from knowledge.estate.capacity.replica_changes import (
     growth_on_assumed_change,
 )
 from knowledge.estate.capacity.replica_line import Changes, Pace, seconds_to_transfer
+from knowledge.estate.capacity.synchronous_writes import (
+    least_mbps_of_new_link,
+    specified_write_mbps,
+    synchronous_workloads_by_route,
+)
 from knowledge.guidance import figure, guidance
 from knowledge.tables.storage_space import GB
 
@@ -72,6 +77,8 @@ class Replication:
     """``backup_mbps`` at the low end of an assumed daily change."""
     mbps_with_growth: int = 0
     """The need with the margin for growth on assumed changes too, which no link has to meet."""
+    least_write_mbps: float = 0
+    """The specified writes that wait for this link, evenly spread over their busy hours."""
 
     @property
     def is_needed_speed_uncertain(self) -> bool:
@@ -93,9 +100,14 @@ def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
     for name, site in blueprint.sites.items():
         if (copy := site.backup.offsite) and copy.place.site and copy.send_mbps:
             links[name, copy.place.site] = link_with_backup(blueprint, links, name, copy)
+    waiting = synchronous_workloads_by_route(blueprint)
     for (source, target), link in sorted(links.items(), key=lambda own: own[0][::-1]):
         back = links.get((target, source), link)
-        yield replace(link, sold_mbps=speed_for_traffic(blueprint, link, back))
+        yield replace(
+            link,
+            sold_mbps=speed_for_traffic(blueprint, link, back),
+            least_write_mbps=sum(specified_write_mbps(waiting.get((source, target), ()))),
+        )
 
 
 def speed_for_traffic(blueprint: Blueprint, *directions: Replication) -> int:
@@ -140,6 +152,9 @@ def next_sold_mbps(needed: int) -> int:
 
 def speed_to_order(blueprint: Blueprint, needed: int, *ends: str) -> int:
     """Return the Mbps of a new link. One that was signed at an unrounded speed keeps that."""
+    link = blueprint.links.get(frozenset(ends))
+    if not (link and link.was_signed_too_slow_for_writes):
+        needed = max(needed, least_mbps_of_new_link(blueprint, *ends))
     signed = (blueprint.signed_link_mbps.get(site, 0) for site in ends)
     return min(speed for speed in (next_sold_mbps(needed), *signed) if speed >= needed)
 

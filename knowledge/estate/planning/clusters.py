@@ -9,10 +9,14 @@ from facts.answers import ASSUMED, GIVEN, Answer, resolve
 from facts.design import Design
 from facts.host_catalogue import host_catalogue_of_design
 from facts.hosts.memory import FOR_MACHINES, INSTALLED, stated_host_memory_gb
+from facts.kinds.copy_kinds import CopyTrait, copy_kind_ids_with_trait
 from facts.question_bank import UNKNOWN, Value, by_id
+from facts.sections.prices import Kind
 from facts.sizing_basis import chosen_sizing_basis
 from facts.tiers import SURVIVE_ISOLATION
 from facts.versions.accepted_upgrades import has_accepted_upgrade
+from facts.versions.earlier_defaults import signed_quantity
+from facts.versions.signed_versions import binding_signed_design, site_as_last_signed
 from knowledge.advice import Advice
 from knowledge.decisions import BY_ARRAYS, PORT_GROUPS, VIRTUAL_SANS
 from knowledge.estate.blueprint.cable_plan import Port, plan_host_ports
@@ -37,6 +41,7 @@ from knowledge.estate.capacity.configurations import (
 )
 from knowledge.estate.capacity.measured_use import LOAD
 from knowledge.estate.capacity.site_capacity import PER_CORE, VENDOR_ROOM
+from knowledge.estate.capacity.synchronous_writes import PEAK_WRITES
 from knowledge.estate.planning.reader import Reader, stated_number_or_none
 from knowledge.guidance import figure
 from knowledge.reasoning.advisor import facts_of
@@ -172,6 +177,29 @@ def build_link(advice: Advice, site: str, other: str) -> Link:
             for end in (site, other)
         ),
         has_accepted_upgrade=has_accepted_upgrade(advice.design, site, other),
+        was_signed_too_slow_for_writes=_was_signed_too_slow_for_writes(advice.design, site, other),
+    )
+
+
+def _was_signed_too_slow_for_writes(design: Design, *sites: str) -> bool:
+    """Tell whether synchronous copies were signed with a slower link than we now order."""
+    signed = binding_signed_design(design)
+    ends = {end.name for site in sites if (end := site_as_last_signed(design, site))}
+    if signed is None or len(ends) < len(sites):
+        return False
+    was_near = signed.link(*ends).answers.get("round_trip") == "up-to-5"
+    speeds = (signed_quantity(design, Kind.LINE, site) for site in sites)
+    kinds = (
+        result.partition(" ")[0]
+        for key, result in design.signed[-1].advised
+        if key.startswith("second_copy/")
+    )
+    return (
+        was_near
+        and any(0 < mbps < figure(PEAK_WRITES, "least_mbps") for mbps in speeds)
+        and not {"application", *copy_kind_ids_with_trait(CopyTrait.SYNCHRONOUS_NEARBY)}.isdisjoint(
+            kinds
+        )
     )
 
 

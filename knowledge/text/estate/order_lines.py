@@ -35,7 +35,11 @@ from knowledge.text.estate.order import (
     short_item_text,
 )
 from knowledge.text.estate.places import cluster_name_within_site
-from knowledge.text.estate.quoting import device_ports_text, drive_requirement_texts
+from knowledge.text.estate.quoting import (
+    device_ports_text,
+    drive_requirement_texts,
+    synchronous_link_texts,
+)
 from knowledge.text.sentences import comma_list
 
 _PART_OF = {
@@ -208,6 +212,7 @@ def _name_and_specification_parts(
     )
     place = phrase("order.detail.in-building", language, value=where) if where else ""
     parts += (*shares, always, *drive_requirement_texts(blueprint, item, clusters, language), ports)
+    parts += synchronous_link_texts(blueprint, item, language)
     return [name, *parts, place, *planned_change_texts_of_item(item, language)]
 
 

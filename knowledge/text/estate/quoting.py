@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from facts.kinds.copy_kinds import CopyTrait
 from facts.sections.prices import Kind
 from knowledge.estate.assessment.ordering.installation import SMALL_DEVICES, new_devices_at
 from knowledge.estate.assessment.ordering.item import AT_THIRD_PLACE, Item
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.parts import PartKind
 from knowledge.estate.blueprint.storage_traffic import runs_storage_replica
-from knowledge.guidance import guidance
+from knowledge.estate.capacity.synchronous_writes import synchronous_workloads_between
+from knowledge.guidance import figure, guidance
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.cables import device_port_speed
 
+_ROUND_TRIP, _CAMPUS_ROUND_TRIP = "storage-replica-needs-5-ms", "campus-cluster-within-1-ms"
 _PARTS = {
     Kind.STORAGE_SYSTEM: PartKind.ARRAY,
     Kind.BACKUP_STORE: PartKind.BACKUP_STORE,
@@ -51,3 +54,24 @@ def drive_requirement_texts(
         yield phrase("order.spec.pass-through", language)
     elif item.kind is Kind.CACHE_DRIVE or (is_for_pool and not item.is_on_hard_disks):
         yield phrase("order.spec.power-loss", language)
+
+
+def synchronous_link_texts(blueprint: Blueprint, item: Item, language: str) -> Iterator[str]:
+    """Yield what a link must offer besides its speed, if writes wait for it."""
+    if item.kind is Kind.LINE:
+        waiting = synchronous_workloads_between(blueprint, item.site, str(dict(item.details)["to"]))
+        copies = [workload.copy for workload in waiting if workload.copy]
+        has_logs = not all(copy.has_trait(CopyTrait.NEEDS_ARRAYS) for copy in copies)
+        record = _ROUND_TRIP if copies else ""
+    elif item.kind is Kind.CAMPUS_LINK:
+        cluster = next(other for other in blueprint.clusters_at(item.site) if other.stretched)
+        has_logs = cluster.storage.is_replicated_by_hosts
+        waits = cluster.mirroring_method and not cluster.storage.is_replicated_asynchronously
+        record = (_CAMPUS_ROUND_TRIP if cluster.is_campus_cluster else _ROUND_TRIP) if waits else ""
+    else:
+        return
+    if record:
+        yield phrase("order.spec.round-trip", language, ms=figure(record, "round_trip_ms"))
+        if has_logs:
+            yield phrase("order.spec.flash-logs", language)
+        yield phrase("order.spec.measure-peak", language)

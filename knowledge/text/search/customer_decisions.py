@@ -412,6 +412,9 @@ def _terms_of_restore(words: _DecisionWriter, decision: kinds.Conditional) -> It
     if places := sites_of_restores(blueprint, condition.sites):
         sites = words.name_subjects(dict.fromkeys(places.values()), "site")
         yield words.decision_phrase("restore-hosts.place", sites=sites)
+    yield words.decision_phrase(
+        "restore-hosts.server", sites=words.name_subjects(condition.sites, "site")
+    )
     for key, mbps in unordered_backup_bandwidths(blueprint, condition.sites).items():
         yield words.decision_phrase(f"restore-hosts.{key}", mbps=f"{mbps:,}")
 

@@ -69,6 +69,23 @@
   values: {step_1_mbps: 10, step_2_mbps: 20, step_3_mbps: 30, step_4_mbps: 50, step_5_mbps: 100, step_6_mbps: 200, step_7_mbps: 300, step_8_mbps: 500, step_9_mbps: 1000, step_10_mbps: 2000, step_11_mbps: 3000, step_12_mbps: 5000, step_13_mbps: 10000}
   checked: 2027-01-01
 
+- id: synchronous-link-carries-the-peak-writes
+  en: >-
+    With synchronous replication each write waits for the link, which therefore has to carry the peak writes and not
+    only the changes of a day. A new link gets at least 1000 Mbps.
+  ja: 同期レプリケーションでは、書き込みのたびに相手側の応答を待つ。そのため、回線には 1 日の変更量だけでなく、ピーク時の書き込みを転送できる帯域幅が必要である。新設する回線は 1000 Mbps 以上とする。
+  sources:
+    - {id: cluster-to-cluster-replication, section: Prerequisites}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft asks for enough bandwidth for the write load, and gives no figure. The least speed is ours, and holds for
+      every synchronous method. Only a measurement under load, such as `Test-SRTopology`, shows whether it is enough.
+    ja: Microsoft は、書き込みの負荷に見合う帯域幅を求めているが、数値は示していない。下限の値は本ツールの判断であり、同期方式のすべてに適用する。足りるかどうかは、`Test-SRTopology` などで負荷をかけて実測しなければわからない。
+  values: {least_mbps: 1000}
+  checked: 2027-01-03
+
 - id: first-copy-within-a-week
   en: >-
     If the initial replication would take more than 7 days over the link, transport it on external media.

@@ -392,6 +392,8 @@ def _judge_link_speed(link: Replication) -> tuple[Status, str]:
         return Status.MET, Cause.FITS
     if link.least_backup_mbps > link.line or (link.best and link.best.verdict == FALLS_BEHIND):
         return Status.NOT_MET, "line-too-slow"
+    if link.least_write_mbps > link.line:
+        return Status.NOT_MET, "line-slower-than-writes"
     if link.worst and link.worst.verdict != KEEPS_UP:
         return Status.AT_RISK, "line-behind-in-peaks"
     if link.worst and link.worst.changes.peak_mbps + link.backup_mbps <= link.line:

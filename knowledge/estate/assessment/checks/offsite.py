@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import inf
 
@@ -11,7 +11,7 @@ from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
 from knowledge.estate.assessment.causes import Cause, Mechanism
 from knowledge.estate.assessment.checks.load import bandwidth_row
 from knowledge.estate.assessment.model import Measure, Row, Status, Unchecked
-from knowledge.estate.blueprint.backup import INTERVAL, OffsiteBackup
+from knowledge.estate.blueprint.backup import INTERVAL, OffsiteBackup, RateDoubt
 from knowledge.estate.blueprint.model import (
     AnswerKey,
     Blueprint,
@@ -21,6 +21,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.blueprint.parts import AZURE, Ownership
+from knowledge.estate.capacity.backup_store import PORTS
 from knowledge.estate.capacity.failures import Span
 from knowledge.estate.capacity.offsite_restores import (
     disaster_recovery_deadlines,
@@ -63,6 +64,8 @@ class Recovery:
     restored_mb: float = 0
     slot: Slot | None = None
     """The workload's place in the restore schedule, if it recovers from its own site's backup."""
+    longest_s_without_port_limit: float | None = None
+    """The longest outage at the specified throughput, if the ports may not carry that."""
 
 
 def offsite_recoveries(blueprint: Blueprint) -> dict[str, Recovery]:
@@ -199,9 +202,17 @@ def _offsite_restore_recoveries(
     unsized = [
         own.name for own in queue if any(size.disk is None for size in sizes_to_restore(own))
     ][:MAX_NAMED]
+    backup = blueprint.sites[site].backup.offsite
     for workload, copy in protected:
         size_mb = restored_by[due[workload.name]]
         outage = restore_seconds_range(size_mb, growth, copy.restore_mb_s, copy.lead_s)
+        longest_s = None
+        if backup and backup.ports_mb_s:
+            longest_s = outage[1]
+            outage = (
+                outage[0],
+                restore_seconds_range(size_mb, growth, backup.ports_mb_s, copy.lead_s)[1],
+            )
         figures = {THROUGHPUT: copy.restore_mb_s, LEAD_TIME: copy.lead_s}
         missing = {
             Measure.RTO: (
@@ -216,8 +227,31 @@ def _offsite_restore_recoveries(
                 AnswerKey("site", site, key) for key in _open_questions_on_backup_age(copy)
             ),
         }
-        loss = _loss_of_restore(copy, blueprint.sites[site].backup.offsite)
-        yield workload.name, Recovery(outage, loss, missing, size_mb * growth)
+        loss = _loss_of_restore(copy, backup)
+        yield (
+            workload.name,
+            Recovery(
+                outage, loss, missing, size_mb * growth, longest_s_without_port_limit=longest_s
+            ),
+        )
+
+
+def blame_ports_for_slow_restores(
+    plans: Mapping[str, Recovery], rows: Iterable[Row]
+) -> Iterator[Row]:
+    """Yield all rows; one that only the ports at the second site put at risk gets that reason."""
+    for row in rows:
+        plan = plans.get(row.workload)
+        is_restored = any(step.mechanism is Mechanism.RESTORE_BACKUP for step in row.chain)
+        if (
+            plan
+            and is_restored
+            and (row.measure, row.status) == (Measure.RTO, Status.AT_RISK)
+            and (plan.longest_s_without_port_limit or inf) <= (row.required or 0) < plan.outage[1]
+        ):
+            yield replace(row, reason=RateDoubt.STATED_BEYOND_PORTS, records=(PORTS,))
+        else:
+            yield row
 
 
 def _loss_of_restore(copy: OffsiteCopy, backup: OffsiteBackup | None) -> Span:

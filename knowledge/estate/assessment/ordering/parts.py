@@ -37,6 +37,7 @@ from knowledge.estate.capacity.replication import (
     next_sold_mbps,
 )
 from knowledge.estate.capacity.site_capacity import SiteCapacity, grown_size_percent
+from knowledge.estate.capacity.synchronous_writes import least_mbps_of_new_link
 from knowledge.estate.licensing import windows
 from knowledge.estate.planning.beside_hosts.devices import SMALL_SERVER
 from knowledge.estate.planning.storage_parts import NODES, PATHS, array_switch_port_count
@@ -162,15 +163,18 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
         if busier and (
             link_must_be_ordered(blueprint, link) or awaits_signed_upgrade(blueprint, link)
         ):
-            yield _new_link_item(link, both_directions)
+            yield _new_link_item(blueprint, link, both_directions)
     yield from _planned_link_upgrade_items(blueprint, site)
     if is_azure_line_ordered(blueprint, site):
         link = next(link for link in azure_replication_links(blueprint) if link.source == site)
-        yield _new_link_item(link, [link])
+        yield _new_link_item(blueprint, link, [link])
 
 
-def _new_link_item(link: Replication, directions: Sequence[Replication]) -> Item:
+def _new_link_item(
+    blueprint: Blueprint, link: Replication, directions: Sequence[Replication]
+) -> Item:
     least = next_sold_mbps(max(own.least_needed for own in directions))
+    least = max(least, least_mbps_of_new_link(blueprint, link.source, link.target))
     return Item(
         site=link.source,
         kind=Kind.LINE,

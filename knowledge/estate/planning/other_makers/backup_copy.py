@@ -25,7 +25,7 @@ from knowledge.estate.blueprint.backup import (
     SECOND_SITE,
     OffsiteBackup,
 )
-from knowledge.estate.blueprint.cable_plan import port_speed_question_id
+from knowledge.estate.blueprint.cable_plan import PORT_GBPS, port_speed_question_id
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Area, Ownership, Place, place_of_site
 from knowledge.estate.capacity.backup_store import (
@@ -247,10 +247,17 @@ def _with_restore_figures(
 
 
 def _limited_by_ports(advice: Advice, copy: OffsiteBackup) -> OffsiteBackup:
-    """Return a copy with the restore speed that a slow network at its second site allows."""
-    if not (copy.place.site and copy.restore_mb_s and has_slow_ports(advice, copy.place.site)):
+    """Return a copy with the restore speed that the network at its second site allows."""
+    if not (copy.place.site and copy.restore_mb_s):
         return copy
-    return replace(copy, restore_mb_s=min(copy.restore_mb_s, figure(PORTS, "ordinary_mb_s")))
+    if has_slow_ports(advice, copy.place.site):
+        return replace(copy, restore_mb_s=min(copy.restore_mb_s, figure(PORTS, "ordinary_mb_s")))
+    answers = resolved_answers_of(advice).sites[copy.place.site]
+    usual_gbps = figure(PORTS, "fast_gbps")
+    gbps = PORT_GBPS.get(str(answers[port_speed_question_id(answers)].value), usual_gbps)
+    # The repository has two ports, and a restore counts on one of them.
+    limit = figure(PORTS, "fast_mb_s") * gbps // usual_gbps
+    return replace(copy, ports_mb_s=limit) if copy.restore_mb_s > limit else copy
 
 
 def has_slow_ports(advice: Advice, site: str) -> bool:

@@ -10,12 +10,17 @@ from dataclasses import replace
 
 from facts.answers import site_answers
 from facts.design import Design
-from facts.versions.signed_versions import binding_signed_design, binding_signed_site
+from facts.versions.signed_versions import (
+    binding_signed_design,
+    binding_signed_site,
+    signed_entities_by_present_name,
+)
 from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.blueprint.model import Event
+from knowledge.estate.capacity.offsite_restores import workloads_restored_from_offsite
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.offsite_fallbacks import (
@@ -66,6 +71,45 @@ def with_restore_where_azure_rpo_unknown(advice: Advice, protection: Proposed) -
             key = f"workload:{name}"
             result[key] = {**result.get(key, {}), "wishes.second_copy": BACKUP_RESTORE}
     return _with_dhcp_restored_beside_its_clients(advice, result)
+
+
+def with_restore_beside_restored_databases(advice: Advice, protection: Proposed) -> Proposed:
+    """Return the protection with a restore for the systems that would wait for one in Azure."""
+    restored = {
+        f"workload:{name}": {
+            **protection.get(f"workload:{name}", {}),
+            "wishes.second_copy": BACKUP_RESTORE,
+        }
+        for name in workloads_in_azure_without_their_data(advice)
+    }
+    return {**protection, **restored}
+
+
+def workloads_in_azure_without_their_data(advice: Advice) -> list[str]:
+    """Return the workloads that go to Azure unasked, while a provider of their data is restored."""
+    blueprint, found = blueprint_of(advice), list[str]()
+    in_azure = [
+        name
+        for name, workload in blueprint.workloads.items()
+        if workload.offsite and workload.offsite.is_in_azure
+    ]
+    unrequested = workloads_with_unrequested_offsite_copy(advice) if in_azure else set()
+    for name in filter(unrequested.__contains__, in_azure):  # providers come first
+        site, needs = blueprint.workloads[name].site, blueprint.dependencies[name]
+        restored = {*found, *workloads_restored_from_offsite(blueprint, site)}
+        if (
+            any(need.holds_data and restored.issuperset(need.providers) for need in needs)
+            and advice.decision("second_copy", name).option(BACKUP_RESTORE).low not in BARRING
+            and not _was_signed_in_azure(advice.design, name)
+        ):
+            found.append(name)
+    return found
+
+
+def _was_signed_in_azure(design: Design, name: str) -> bool:
+    signed = binding_signed_design(design)
+    was = signed and signed_entities_by_present_name(signed.workloads, design.workloads).get(name)
+    return bool(was and was.answers.get("wishes.second_copy") != BACKUP_RESTORE)
 
 
 def _with_dhcp_restored_beside_its_clients(advice: Advice, protection: Proposed) -> Proposed:
