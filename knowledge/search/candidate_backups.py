@@ -50,7 +50,7 @@ def changes_for_restore_to_new_host(restores: Restores, row: Row) -> Iterator[Ch
         return
     site = restores.blueprint.sites[restores.blueprint.workloads[row.workload].site]
     if row.reason == Cause.BACKUPS_EXCEED_PORTS:
-        yield _change_to_faster_ports(restores.blueprint, site.name)
+        yield change_to_faster_ports(restores.blueprint, site.name)
     elif row.measure is Measure.RPO:
         yield _change_to_shorter_backup_interval(restores, row.workload, row.required)
     else:
@@ -96,7 +96,7 @@ def _backup_changes_for_measure(restores: Restores, part: Row) -> Iterator[Chang
         case Measure.RPO if part.achieved and part.achieved[0] > limit:
             yield _change_to_shorter_backup_interval(restores, part.workload, limit)
         case Measure.RPO if part.reason == Cause.BACKUPS_EXCEED_PORTS:
-            yield _change_to_faster_ports(restores.blueprint, site)
+            yield change_to_faster_ports(restores.blueprint, site)
         case Measure.RTO:
             yield from _changes_for_faster_restore(restores, part.workload, limit)
 
@@ -128,7 +128,7 @@ def _changes_for_faster_restore(restores: Restores, name: str, limit: int) -> It
         None,
         RateDoubt.VERY_HIGH,
     ):
-        yield _change_to_faster_ports(restores.blueprint, site.name)
+        yield change_to_faster_ports(restores.blueprint, site.name)
     can_be_met = restores.restore_slots[name].outage[1] > limit > figure(RESTORE_TIME, "longest_s")
     rate = (
         restores.restore_limits.restore_mb_s_needed(site.name, restores.restore_slots)
@@ -139,9 +139,11 @@ def _changes_for_faster_restore(restores: Restores, name: str, limit: int) -> It
         yield Point("site", (site.name,), RESTORE_RATE), rate
 
 
-def _change_to_faster_ports(blueprint: Blueprint, site: str) -> Change:
+def change_to_faster_ports(blueprint: Blueprint, site: str) -> Change:
     """Return the change that gives the hosts of a site the next higher port speed."""
+    ports = blueprint.clusters_at(site)[0].host.ports
     is_slow = blueprint.sites[site].backup.ports_mb_s == figure(PORTS, "ordinary_mb_s")
+    is_slow |= any(port.speed == "below-10" for port in ports)
     if blueprint.clusters_at(site)[0].storage.kind == "s2d":
         return Point("site", (site,), "s2d.network"), "from-10" if is_slow else "rdma-25"
     return Point("site", (site,), SPEED), "from-10" if is_slow else "from-25"

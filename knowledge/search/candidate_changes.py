@@ -23,7 +23,7 @@ from knowledge.estate.assessment.checks.denials import (
 from knowledge.estate.assessment.checks.support import CANNOT_START, host_release_needed
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
-from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL, NEW_STORE
+from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL, NEW_STORE, RateDoubt
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
@@ -39,7 +39,11 @@ from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, HOUR_S, THROUGHPUT
 from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
 from knowledge.guidance import guidance
-from knowledge.search.candidate_backups import backup_changes, changes_for_restore_to_new_host
+from knowledge.search.candidate_backups import (
+    backup_changes,
+    change_to_faster_ports,
+    changes_for_restore_to_new_host,
+)
 from knowledge.search.candidate_capacity import changes_for_missed_capacity
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
@@ -100,6 +104,8 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
         yield dict(changes_declared_for_denials(blueprint, denials_affecting_row(blueprint, row)))
     elif row.measure in _SIZES:
         yield from changes_for_missed_capacity(assessment, blueprint.clusters[row.cluster], row)
+    elif row.reason == Cause.PORTS_SLOWER_THAN_WRITES:
+        yield dict([change_to_faster_ports(blueprint, blueprint.clusters[row.cluster].site)])
     elif row.measure is Measure.SUPPORT:
         yield from _change_to_newer_release_needed_by_cluster(assessment, row)
         yield from _changes_for_missed_support(blueprint, row)
@@ -476,6 +482,9 @@ def _changes_to_offsite_copy(
         yield workload_change(workload.name, AZURE_DISKS, "within")
     place = blueprint.sites[cluster.site].backup.copy_place
     if copy and copy.is_backup and place and place.site:  # the link may be what is too slow
+        if row.reason == RateDoubt.STATED_BEYOND_PORTS:
+            yield dict([change_to_faster_ports(blueprint, place.site)])
+            return
         yield site_change(cluster, NEW_STORE, "third-place")
     if copy is None:
         if row.required is None:

@@ -13,7 +13,9 @@ from knowledge.search.proposals.advice_pool import AdvicePool
 from knowledge.search.proposals.answers.azure_instead import (
     propose_other_site_where_azure_misses,
     with_azure_where_restore_misses,
+    with_restore_beside_restored_databases,
     with_restore_where_azure_rpo_unknown,
+    workloads_in_azure_without_their_data,
 )
 from knowledge.search.proposals.answers.controllers import without_third_controllers
 from knowledge.search.proposals.answers.offsite_backup import with_restore_where_peers_do_not_serve
@@ -127,6 +129,7 @@ class Completer:
             others = (
                 advice_with(instead(first, protection))
                 for instead in (
+                    with_restore_beside_restored_databases,
                     with_azure_where_restore_misses,
                     with_restore_where_azure_rpo_unknown,
                     with_restore_where_peers_do_not_serve,
@@ -180,6 +183,7 @@ def _protection_sort_key(advice: Advice) -> tuple[int, ...]:
     return (
         *_count_unmet_and_unknown(advice),
         len(workloads_copied_offsite_despite_copy_site(advice)),
+        len(workloads_in_azure_without_their_data(advice)),
         # among equals, a restored DHCP server is better than a condition
         len([*conditions_on_dhcp_outside_azure(blueprint_of(advice))]),
         len(dhcp_servers_with_the_only_replica(advice)),
