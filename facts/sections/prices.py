@@ -44,6 +44,7 @@ class Kind(StrEnum):
     BACKUP_CAPACITY = "backup-capacity"
     AZURE_INSTANCE = "azure-instance"
     AZURE_CAPACITY = "azure-capacity"
+    AZURE_CONTROLLER = "azure-controller"
     UPGRADE = "upgrade"
     NEW_MACHINE = "new-machine"
     WINDOWS_LICENCE = "windows-licence"

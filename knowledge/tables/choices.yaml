@@ -60,10 +60,10 @@
   kept_by: declined
 - topic: all-controllers-inside
   holds: [local_controller]
-  choices: {inside: {local_controller: listed}, small-server: {local_controller: server}, owned: {local_controller: outside}, second-site: {}}
+  choices: {inside: {local_controller: listed}, small-server: {local_controller: server}, owned: {local_controller: outside}, second-site: {}, azure: {}}
   recommend: [small-server, controller-outside-the-platform]
   unless: {test-systems: [inside, test-systems-need-no-safeguards]}
-  acceptable: [small-server, owned, second-site]
+  acceptable: [small-server, owned, second-site, azure]
   kept_by: declined
 - topic: exchange-without-dag
   holds: [deployment]

@@ -113,6 +113,8 @@ item.file-server.one: {en: "file server", ja: "ファイル サーバー"}
 item.array-capacity: {en: "usable storage", ja: "実効容量"}
 item.azure-instance: {en: "VMs in Azure Site Recovery", ja: "Azure Site Recovery"}
 item.azure-instance.one: {en: "VM in Azure Site Recovery", ja: "Azure Site Recovery"}
+item.azure-controller: {en: "domain controllers in Azure", ja: "Azure のドメイン コントローラー"}
+item.azure-controller.one: {en: "domain controller in Azure", ja: "Azure のドメイン コントローラー"}
 item.replication-licence: {en: "array replication licences", ja: "筐体間ミラーのライセンス"}
 item.replication-licence.one: {en: "array replication licence", ja: "筐体間ミラーのライセンス"}
 item.arbiter: {en: "storage arbiters", ja: "ストレージのアービター"}

@@ -37,6 +37,9 @@ setting.standby-address: {en: "Address after a failover", ja: "フェールオ�
 setting.ttl: {en: "TTL of the DNS record", ja: "DNS レコードの TTL"}
 setting.issuer: {en: "Issuing certification authority", ja: "発行元の証明機関"}
 setting.expiry: {en: "Expiry date, and who renews", ja: "有効期限と更新の担当者"}
+setting.private-address: {en: "Virtual network, subnet and fixed address", ja: "仮想ネットワーク、サブネット、固定アドレス"}
+setting.directory-site: {en: "Active Directory site", ja: "Active Directory サイト"}
+setting.vpn-ends: {en: "Public addresses of both ends of the VPN", ja: "VPN の両端のパブリック IP アドレス"}
 
 line.step: {en: "Have the link delivered as in the order list, and set up routing and firewalls at both ends.", ja: "調達品一覧の仕様で回線を開通し、両端のルーティングとファイアウォールを設定します。"}
 line.test: {en: "Measure throughput and round-trip time in both directions, outside business hours.", ja: "業務時間外に、双方向のスループットと往復遅延を測定"}
@@ -96,6 +99,9 @@ replication-software.expected: {en: "The replicas start.", ja: "複製先の仮�
 azure.step: {en: "Prepare the subscription, with enough vCPU quota in the target region for all protected VMs.", ja: "サブスクリプションを用意し、保護する全仮想マシン分の vCPU クォータを復旧先のリージョンで確保します。"}
 azure.test: {en: "Run a test failover to an isolated network in Azure.", ja: "Azure 上の隔離したネットワークへのテスト フェールオーバーを実行"}
 azure.expected: {en: "The VMs start. The time taken is recorded.", ja: "仮想マシンが起動。所要時間を記録"}
+azure-controller.step: {en: "Connect the site to the Azure virtual network by a site-to-site VPN. Create the VM there with a fixed private address, in an Active Directory site of its own. Make it a domain controller of the existing domain, with DNS and the global catalog. Enter it as the DNS server of the virtual network, and as a further one of the hosts.", ja: "サイトと Azure の仮想ネットワークを、サイト間 VPN で接続する。プライベート IP アドレスを固定した仮想マシンを作成し、専用の Active Directory サイトに配置する。既存のドメインのドメイン コントローラーに昇格させ、DNS とグローバル カタログを有効にする。仮想ネットワークの DNS サーバーに指定し、ホストの DNS サーバーにも追加する。"}
+azure-controller.test: {en: "Run `repadmin /replsummary` and `dcdiag` on it. From a VM in the virtual network, resolve the domain's name and sign in.", ja: "このサーバーで `repadmin /replsummary` と `dcdiag` を実行する。仮想ネットワーク内の仮想マシンから、ドメイン名の解決とサインインを行う。"}
+azure-controller.expected: {en: "It replicates with the site without errors, and answers the sign-in itself.", ja: "サイトとの複製にエラーがなく、このサーバー自身がサインインを認証する。"}
 
 standby.step: {en: "Install the same release of the product on the standby, load it with the data, and start the replication.", ja: "待機系に同じバージョンの製品をインストールし、初期データを投入して、複製を開始します。"}
 standby.step.fci:

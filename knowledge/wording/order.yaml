@@ -83,6 +83,7 @@ detail.isolated.proposed: {en: "immutable (proposed)", ja: "変更不可 (提案
 detail.store-ports: {en: "ports of {value} Gbps", ja: "{value} Gbps のポート"}
 item.azure-instance: {en: "VM protected by Azure Site Recovery", ja: "Azure Site Recovery で保護する仮想マシン"}
 item.azure-capacity: {en: "Azure storage for replicas", ja: "レプリカ用の Azure ストレージ"}
+item.azure-controller: {en: "Domain controller in Azure", ja: "Azure のドメイン コントローラー"}
 item.new-machine: {en: "New VM", ja: "追加する仮想マシン"}
 item.windows-licence: {en: "Windows Server {edition}, core licence", ja: "Windows Server {edition} コア ライセンス"}
 item.sql-licence: {en: "SQL Server {edition}, core licence", ja: "SQL Server {edition} コア ライセンス"}
@@ -149,6 +150,7 @@ detail.single-array: {en: "redundant power supplies, support contract", ja: "電
 detail.for-file-server: {en: "for the file server", ja: "ファイル サーバー用"}
 detail.with-backup: {en: "kept off site with the backup", ja: "バックアップとともに遠隔地に保管"}
 detail.azure-needs: {en: "needs a Recovery Services vault, a target network and access for users (VPN or ExpressRoute)", ja: "Recovery Services コンテナー、復旧先の仮想ネットワーク、利用者の接続経路 (VPN または ExpressRoute) が別途必要"}
+detail.with-vpn: {en: "a Windows Server VM that always runs, with a VPN gateway and a site-to-site VPN", ja: "常時稼働の Windows Server 仮想マシン、VPN ゲートウェイとサイト間 VPN を含む"}
 detail.building: {en: "building {value}", ja: "建物 {value}"}
 detail.in-building: {en: "in {value}", ja: "{value}に設置"}
 detail.workload: {en: "for {value}", ja: "{value}用"}
@@ -189,6 +191,8 @@ brief.usb-server.one: {en: "{n} USB device server", ja: "USB デバイス サー
 brief.line: {en: "WAN bandwidth of {n}", ja: "回線帯域{n}"}
 brief.backup-capacity: {en: "{n} of off-site backup", ja: "遠隔地バックアップ{n}"}
 brief.azure-instance: {en: "Azure Site Recovery for {n} VMs", ja: "Azure Site Recovery {n} 台分"}
+brief.azure-controller: {en: "{n} domain controllers in Azure with their VPNs", ja: "Azure のドメイン コントローラー{n}台 (VPN を含む)"}
+brief.azure-controller.one: {en: "{n} domain controller in Azure with its VPN", ja: "Azure のドメイン コントローラー{n}台 (VPN を含む)"}
 brief.new-machine: {en: "{n} new VMs", ja: "追加の仮想マシン{n}台"}
 brief.new-machine.one: {en: "{n} new VM", ja: "追加の仮想マシン{n}台"}
 brief.windows-licence: {en: "{n} core licences of Windows Server {edition}", ja: "Windows Server {edition} {n} コア分"}
@@ -311,10 +315,12 @@ part.line.third-place: {en: "WAN link to the witness at the third location", ja:
 part.line.buildings: {en: "link between the buildings", ja: "建物間の回線"}
 part.backup: {en: "off-site backup", ja: "遠隔地バックアップ"}
 part.azure: {en: "Azure subscription", ja: "Azure のサブスクリプション"}
+part.azure-controller: {en: "domain controller in Azure", ja: "Azure のドメイン コントローラー"}
 note.owned: {en: "The design uses the existing {parts}.", ja: "{parts}は、既設のものを使用する。"}
 note.not-known: {en: "The list does not include the {parts}; check what exists before ordering.", ja: "{parts}は調達品に含まない。発注前に有無を確認する。"}
 note.file-server: {en: "The size of the file servers is a starting value, not worked out from the load.", ja: "ファイル サーバーの仕様は目安であり、負荷から算定した値ではない。"}
 note.small-server.controller: {en: "The small server adds one domain controller outside the cluster. Microsoft recommends two outside it; we propose one to save cost.", ja: "小型サーバーで、クラスター外のドメイン コントローラーを 1 台追加する。Microsoft はクラスター外に 2 台を推奨しているが、費用との兼ね合いで 1 台とする。"}
+note.azure-controller: {en: "The domain has several controllers, so one has to keep running in Azure besides the replica of Site Recovery. The VPN needs a suitable router or firewall at the site, which is not listed.", ja: "ドメイン コントローラーが複数あるため、Site Recovery のレプリカとは別に、Azure で 1 台を常時稼働させる。サイト側には VPN に対応するルーターまたはファイアウォールが必要であるが、調達品一覧には含めていない。"}
 note.small-server.shares: {en: "A small server holds the witness shares; an existing Windows server outside the cluster would also do.", ja: "クォーラム監視用の共有は、小型サーバーに置く。クラスター外に既設の Windows サーバーがあれば、それで代用できる。"}
 note.small-server.controller-and-shares: {en: "The same server holds the witness shares.", ja: "クォーラム監視用の共有も、同じサーバーに置く。"}
 note.small-server.controller-and-shares-in-vms: {en: "The same server holds the witness shares in a second VM, so that Exchange does not administer the domain controller.", ja: "Exchange にドメイン コントローラーの管理者権限を与えないよう、クォーラム監視用の共有は、同じサーバー上の別の仮想マシンに置く。"}

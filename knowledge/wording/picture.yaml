@@ -201,6 +201,7 @@ note.load-balancer: {en: "{count} load balancers", ja: "ロード バランサ�
 note.load-balancer.one: {en: "Load balancer", ja: "ロード バランサー 1 台"}
 note.load-balancer.azure: {en: "{count} load balancers in Azure", ja: "Azure のロード バランサー {count} 台"}
 note.load-balancer.azure.one: {en: "Load balancer in Azure", ja: "Azure のロード バランサー 1 台"}
+note.azure-controller.azure: {en: "Domain controller in Azure", ja: "Azure 上の DC"}
 note.gpu: {en: "{count} GPUs", ja: "GPU {count} 基"}
 note.gpu.one: {en: "1 GPU", ja: "GPU 1 基"}
 note.storage-switch: {en: "{count} FC switches", ja: "FC スイッチ {count} 台"}

@@ -226,6 +226,8 @@ exact.offsite.new_store.second-site: {en: "keep the off-site backup of {who} at 
 exact.offsite.new_store.none: {en: "add no off-site backup repository for {who}", ja: "{who}の遠隔地バックアップの保存先を新設しないことにする"}
 exact.offsite.new_line.yes: {en: "order a WAN link from {who} to Azure", ja: "{who}から Azure への回線を新設する"}
 exact.offsite.new_line.no: {en: "use the existing WAN link from {who} to Azure", ja: "{who}から Azure への既設の回線を使用する"}
+exact.offsite.controller.yes: {en: "add a domain controller for {who} in Azure", ja: "{who}用のドメイン コントローラーを Azure に追加する"}
+exact.offsite.controller.no: {en: "add no domain controller for {who} in Azure", ja: "{who}用のドメイン コントローラーを Azure に追加しないことにする"}
 exact.connected.no: {en: "do without a WAN link between the sites ({who})", ja: "サイト間 ({who}) を接続しない構成にする"}
 exact.trust.same-domain: {en: "join the hosts of both sites ({who}) to one domain", ja: "両サイト ({who}) のホストを同じドメインに参加させる"}
 exact.trust.trusted: {en: "set up a trust between the domains of the sites ({who})", ja: "サイト間 ({who}) でドメインの信頼関係を構成する"}

@@ -67,6 +67,8 @@ all-controllers-inside.small-server: {en: "Add one on a new small server.", ja: 
 all-controllers-inside.small-server.note: {en: "It needs its own Windows Server licence.", ja: "専用の Windows Server ライセンスが必要である。"}
 all-controllers-inside.second-site: {en: "Add one as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
 all-controllers-inside.second-site.note: {en: "It needs no server of its own.", ja: "専用のサーバーは不要である。"}
+all-controllers-inside.azure: {en: "Add one as a VM in Azure.", ja: "Azure に仮想マシンとして 1 台追加する。"}
+all-controllers-inside.azure.note: {en: "A failover to Azure needs it anyway. The site reaches it only over the VPN.", ja: "Azure への切り替えにも必要である。サイトからは VPN 経由でのみ接続できる。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
 all-controllers-inside.owned.note: {en: "No server is ordered for it.", ja: "サーバーの購入は不要である。"}
 exchange-without-dag: {en: Mail servers, ja: メール サーバーの冗長化}
@@ -160,6 +162,7 @@ unstated-database.deny: {en: "The database does not meet the recovery targets.",
 unstated-azure-controller: {en: Domain controller for Azure, ja: Azure 用のドメイン コントローラー}
 unstated-azure-controller.fact: {en: a domain controller keeps running and Azure can reach it, ja: 被災後も稼働し、Azure から接続できる}
 unstated-azure-controller.deny: {en: "Azure can reach none.", ja: "Azure から接続できるものはない。"}
+unstated-azure-controller.add: {en: "Add a domain controller in Azure, with a site-to-site VPN.", ja: "Azure にドメイン コントローラーを追加し、サイト間 VPN で接続する。"}
 unstated-dhcp: {en: "DHCP for surviving sites", ja: "残るサイトの DHCP"}
 unstated-dhcp.fact: {en: "clients outside Azure have another DHCP server", ja: "Azure 以外のクライアント用に別の DHCP サーバーがある"}
 unstated-dhcp.deny: {en: "They have no other DHCP server.", ja: "ほかに DHCP サーバーはない。"}

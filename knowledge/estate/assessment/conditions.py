@@ -22,6 +22,7 @@ from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.statements import Statement
 from knowledge.estate.capacity.replication import link_must_be_ordered, replications_between_sites
 from knowledge.estate.capacity.synchronous_writes import PEAK_WRITES, synchronous_workloads_by_route
+from knowledge.estate.planning.azure_controller import has_partner_in_azure
 from knowledge.estate.planning.dependencies import may_run_windows_server
 from knowledge.estate.planning.offsite import must_survive_only_host
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
@@ -196,7 +197,16 @@ def _conditions_on_controllers_at_sites(sites: Iterable[str], workload: str) -> 
 
 
 def _conditions_on_partners_of_azure_controllers(blueprint: Blueprint) -> Iterator[Condition]:
-    """Yield a condition for each domain controller that would start in Azure without a partner.
+    """Yield a condition for each domain controller that would start in Azure without a partner."""
+    for controller in controllers_needing_partner_in_azure(blueprint):
+        if not has_partner_in_azure(blueprint, controller.name):
+            yield Condition(
+                Proviso.AZURE_CONTROLLER, sites=(controller.site,), workloads=(controller.name,)
+            )
+
+
+def controllers_needing_partner_in_azure(blueprint: Blueprint) -> Iterator[Workload]:
+    """Yield the controllers that fail over to Azure, where no site of theirs can be reached.
 
     With several controllers, Microsoft requires a running one besides the replica of Site Recovery.
     """
@@ -214,14 +224,15 @@ def _conditions_on_partners_of_azure_controllers(blueprint: Blueprint) -> Iterat
     }
     for own in sorted(in_azure, key=lambda own: own.name):
         if own.product == CONTROLLER and own.site in required and _loses_partners(blueprint, own):
-            yield Condition(Proviso.AZURE_CONTROLLER, sites=(own.site,), workloads=(own.name,))
+            yield own
 
 
 def _loses_partners(blueprint: Blueprint, controller: Workload) -> bool:
     """Return whether a controller has partners, but none at another site that Azure reaches."""
     home = controller.site
     sites = [
-        blueprint.clusters[vm.cluster].site for vm in blueprint.controllers_of_site_domain(home)
+        blueprint.clusters[vm.cluster].site
+        for vm in blueprint.controllers_of_site_domain(home, controller.name)
     ]
     sites += (
         name

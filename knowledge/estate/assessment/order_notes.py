@@ -28,6 +28,7 @@ from knowledge.estate.capacity.site_capacity import RESERVE, reserve_percent
 from knowledge.estate.licensing import sql, windows
 from knowledge.estate.licensing.applications import added_vms_needing_own_product_licence
 from knowledge.estate.licensing.cores import user_or_list_core_prices_by_edition
+from knowledge.estate.planning.azure_controller import CONTROLLER_SIZE
 from knowledge.estate.planning.beside_hosts.devices import SHARING, SMALL_SERVER
 from knowledge.estate.planning.shared_disks import NODE_SIZE
 from knowledge.estate.planning.storage_parts import (
@@ -159,6 +160,8 @@ def _special_equipment_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
             yield _order_note(f"gpu.{part.of}", names=names)
         elif part.kind is PartKind.SMALL_SERVER and part.state is Ownership.NEW:
             yield from _small_server_notes(part)
+        elif part.kind is PartKind.AZURE_CONTROLLER:
+            yield _order_note("azure-controller", CONTROLLER_SIZE)
         elif not part.place.site or part.place.building == BUILDINGS[1]:
             continue  # the note on the first building serves both
         elif part.kind is PartKind.FILE_SERVER and part.state is Ownership.NEW:

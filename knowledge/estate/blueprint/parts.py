@@ -36,6 +36,7 @@ class PartKind(StrEnum):
     AZURE = "azure"
     SMALL_SERVER = "small-server"
     WITNESS_NAS = "witness-nas"
+    AZURE_CONTROLLER = "azure-controller"
 
 
 class Duty(StrEnum):

@@ -44,6 +44,7 @@ from knowledge.estate.blueprint.parts import (
     Place,
 )
 from knowledge.estate.blueprint.placement import hosts_left_after_spare_or_location_loss
+from knowledge.estate.planning.azure_controller import azure_controller_parts
 from knowledge.estate.planning.beside_hosts.devices import outside_device_parts
 from knowledge.estate.planning.needed_lines import links_to_add_for_dependencies_and_witnesses
 from knowledge.estate.planning.offsite import BANDWIDTH, NEW_LINE
@@ -81,6 +82,7 @@ def with_infrastructure_parts(blueprint: Blueprint, advice: Advice) -> Blueprint
         parts += vendor_software_and_arbiter_parts(blueprint, site, answers, workloads)
         parts += _offsite_backup_parts(blueprint, site)
         parts += _azure_parts(site, answers, workloads)
+        parts += azure_controller_parts(blueprint, site, answers)
         parts += _witness_parts_outside_hosts(blueprint, site, workloads)
         for cluster in blueprint.clusters_at(site):
             parts += _gpu_parts(blueprint, cluster)

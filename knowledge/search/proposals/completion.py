@@ -40,6 +40,7 @@ from knowledge.search.proposals.answers.offsite_backup import (
 from knowledge.search.proposals.answers.outside_cluster import (
     hosts_support_share_on_nas,
     prefers_witness_server,
+    propose_controllers_in_azure,
     propose_outside_controllers,
     propose_witness_devices,
     without_outside_devices,
@@ -136,6 +137,7 @@ def _with_safeguards(design: Design, advice: Advice | None) -> Design:
         design, {f"site:{site}": {LOCAL_CONTROLLER: "add"} for site in thirds}
     )
     for propose in (
+        propose_controllers_in_azure,
         propose_outside_controllers,
         propose_witness_devices,
         propose_encryption,

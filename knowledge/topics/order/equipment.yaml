@@ -122,3 +122,20 @@
     ja: 利用者にサービスを提供する機器は、両方のスイッチに接続する。仕様はエントリー製品の目安であり、負荷から算定した値ではない。
   values: {drives: 2, drive_gb: 480, server_ports: 2, ports: 1, gbps: 1}
   checked: 2026-12-31
+
+- id: one-small-controller-in-azure
+  en: >-
+    If a domain has several controllers and none survives the site, one more runs in Azure: a VM with 2 vCPUs, 8 GB of
+    memory and 128 GB of disk, joined to the site by a site-to-site VPN.
+  ja: ドメイン コントローラーが複数あり、サイトの被災ですべて失われる場合は、Azure で 1 台を常時稼働させる。2 vCPU、メモリ 8 GB、ディスク 128 GB の仮想マシンとし、サイトとはサイト間 VPN で接続する。
+  sources:
+    - {id: site-recovery-active-directory, section: Replicate the domain controller; Site-to-Azure protection}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      With several controllers, Microsoft requires one in Azure or at a second site, besides the one that Site Recovery
+      replicates for tests. The size and the VPN are our choice, not worked out from the load.
+    ja: ドメイン コントローラーが複数ある場合、Microsoft は、テスト用に Site Recovery で複製する 1 台とは別に、Azure または別のサイトへの設置を求めている。仕様と VPN の採用は本ツールの判断であり、負荷から算定した値ではない。
+  values: {vcpus: 2, memory_gb: 8, disk_gb: 128}
+  checked: 2027-01-03

@@ -45,7 +45,7 @@ START = in_stage(
     ),
     rule(
         "cluster_starts_without_its_controllers",
-        when(**_ALL_INSIDE, host_storage_chosen=unlike("smb3")),
+        when(**_ALL_INSIDE, host_storage_chosen=unlike("smb3"), offsite_controller=unlike("yes")),
         then=(
             Finding(id="all-controllers-inside", severity=WARNING),
             Task(id="keep-a-controller-outside"),

@@ -91,6 +91,7 @@
     campus_link: 1500-6000
     backup_tb: 25-70
     azure_instance: 300-420
+    azure_controller: 1500-3500
     azure_tb: 400-900
   checked: 2026-12-26
 

@@ -39,6 +39,7 @@ _PLAIN = {
     Kind.BACKUP_CAPACITY: "backup-tb",
     Kind.AZURE_INSTANCE: "azure-instance",
     Kind.AZURE_CAPACITY: "azure-tb",
+    Kind.AZURE_CONTROLLER: "azure-controller",
 }
 """The name of the cost weight for each kind of item that has no size.
 
@@ -55,7 +56,7 @@ _GROUPS = {
     Kind.FILE_SERVER: "array",
     **dict.fromkeys((Kind.HOST_PORT, Kind.HBA_PORT, Kind.SWITCH, Kind.SWITCH_PORT), "network"),
     **dict.fromkeys((Kind.LINE, Kind.CAMPUS_LINK), "lines"),
-    **dict.fromkeys((Kind.AZURE_INSTANCE, Kind.AZURE_CAPACITY), "azure"),
+    **dict.fromkeys((Kind.AZURE_INSTANCE, Kind.AZURE_CAPACITY, Kind.AZURE_CONTROLLER), "azure"),
 }
 """The group under which a kind of item is reported in a cost difference."""
 _NEGLIGIBLE = 0.1

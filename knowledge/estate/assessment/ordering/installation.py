@@ -162,6 +162,7 @@ INSTALLATIONS: Mapping[PartKind | Keeps, Installation] = {
     PartKind.USB_SERVER: Installation(Due.WITH_GUESTS, _small_ports("ports", CLIENTS)),
     PartKind.REPLICATION_SOFTWARE: Installation(Due.WITH_GUESTS),
     PartKind.AZURE: Installation(Due.WITH_GUESTS),
+    PartKind.AZURE_CONTROLLER: Installation(Due.WITH_GUESTS),
     Keeps.STANDBY: Installation(Due.WITH_COPIES),
     Keeps.MACHINES: Installation(Due.WITH_COPIES),
     Keeps.VOLUMES: Installation(Due.WITH_COPIES),

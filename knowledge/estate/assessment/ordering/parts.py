@@ -39,6 +39,7 @@ from knowledge.estate.capacity.replication import (
 from knowledge.estate.capacity.site_capacity import SiteCapacity, grown_size_percent
 from knowledge.estate.capacity.synchronous_writes import least_mbps_of_new_link
 from knowledge.estate.licensing import windows
+from knowledge.estate.planning.azure_controller import CONTROLLER_SIZE
 from knowledge.estate.planning.beside_hosts.devices import SMALL_SERVER
 from knowledge.estate.planning.storage_parts import NODES, PATHS, array_switch_port_count
 from knowledge.guidance import figure
@@ -137,6 +138,10 @@ def _items_for_part_needing_no_sizing(part: Part) -> Iterator[Item]:
                 part.count,
                 details=_ARBITERS.get(part.of, _building_number_as_item_details(part)),
             )
+        case PartKind.AZURE_CONTROLLER:
+            sizes = {"vcpus": "vcpus", "memory": "memory_gb", "disk": "disk_gb"}
+            size = tuple((key, figure(CONTROLLER_SIZE, value)) for key, value in sizes.items())
+            yield Item(site, Kind.AZURE_CONTROLLER, 1, details=(*size, ("with-vpn", "")))
         case PartKind.STORAGE_SOFTWARE:
             yield Item(site, Kind.STORAGE_SOFTWARE, part.count)
         case PartKind.LINE if part.clusters:

@@ -18,6 +18,7 @@ NEEDS_PRICE = frozenset(
         Kind.SWITCH,
         Kind.BACKUP_CAPACITY,
         Kind.AZURE_INSTANCE,
+        Kind.AZURE_CONTROLLER,
         Kind.WINDOWS_LICENCE,
         Kind.SQL_LICENCE,
         Kind.BACKUP_STORE,

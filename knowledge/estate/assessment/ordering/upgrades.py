@@ -20,6 +20,7 @@ _ORDERED_AS = {
     "host_edition": Kind.WINDOWS_LICENCE,
     "sql_edition": Kind.SQL_LICENCE,
     "offsite.azure": Kind.AZURE_INSTANCE,
+    "offsite.controller": Kind.AZURE_CONTROLLER,
     "offsite.backup": Kind.BACKUP_CAPACITY,
     "shared_storage.s2d": Kind.HOST_CAPACITY,
     "shared_storage.iscsi": Kind.STORAGE_SYSTEM,

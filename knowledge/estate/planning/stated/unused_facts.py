@@ -11,6 +11,7 @@ from facts.question_bank import by_id
 from knowledge.estate.blueprint.backup import OWNED
 from knowledge.estate.blueprint.model import Blueprint, Workload
 from knowledge.estate.blueprint.parts import PartKind
+from knowledge.estate.planning.azure_controller import AZURE_CONTROLLER
 from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE, share_places
 from knowledge.estate.planning.offsite import BANDWIDTH, LEAD_TIME, NEW_LINE, THROUGHPUT
 from knowledge.estate.planning.other_makers.vendor_parts import OWN_REPLICATION
@@ -21,6 +22,7 @@ from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER
 
 _QUESTIONS_OF_PART = {
     PartKind.AZURE: (BANDWIDTH, NEW_LINE),
+    PartKind.AZURE_CONTROLLER: (AZURE_CONTROLLER,),
     PartKind.REPLICATION_SOFTWARE: (OWN_REPLICATION,),
     PartKind.LOAD_BALANCER: (OWN_BALANCERS,),
 }

@@ -9,9 +9,14 @@ from facts.design import Design, Entity
 from facts.environments import TESTING, environment_of
 from facts.hosts.memory import FOR_MACHINES, INSTALLED, stated_host_memory_gb
 from facts.question_bank import Value
-from facts.releases import HOST_RELEASES
+from facts.releases import HOST_RELEASES, releases_in
+from facts.sections.own_words import topic_of_id
 from facts.versions.signed_versions import binding_signed_site
+from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, condition_topic
+from knowledge.estate.assessment.conditions import controllers_needing_partner_in_azure
+from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import Blueprint, Role
+from knowledge.estate.planning.azure_controller import AZURE_CONTROLLER
 from knowledge.estate.planning.beside_hosts.devices import (
     ON_NAS,
     OWN_DEVICE,
@@ -33,9 +38,11 @@ from knowledge.search.proposals.open_points import (
     answers_with_proposals,
     hosts_are_to_be_bought,
     is_unanswered,
+    must_run_when_isolated,
 )
 
 _LOCAL_ACCOUNT = "share-with-a-local-account-from-2019"
+_STARTS_ALONE = "cluster-starts-without-a-controller-from-2012"
 _SIZES = ("host_memory", INSTALLED, "host_cores", "volume_gb", "s2d.drives", QUESTION)
 
 
@@ -46,10 +53,70 @@ def propose_outside_controllers(design: Design, blueprint: Blueprint) -> Propose
         if _needs_outside_controller(design, blueprint, site):
             others = _sites_with_room(design, blueprint, site)
             second = min(others, key=lambda other: other.answers.get("role") != "dr", default=None)
-            proposed[f"site:{(second or site).name}"] = {
-                LOCAL_CONTROLLER: "add" if second else ON_SERVER
-            }
+            if second or not _is_controller_in_azure_enough(design, blueprint, site):
+                proposed[f"site:{(second or site).name}"] = {
+                    LOCAL_CONTROLLER: "add" if second else ON_SERVER
+                }
     return proposed
+
+
+def propose_controllers_in_azure(design: Design, blueprint: Blueprint) -> Proposed:
+    """Propose a controller in Azure for each planned site that would lose all of its domain's."""
+    homes = {controller.site for controller in controllers_needing_partner_in_azure(blueprint)}
+    return {
+        f"site:{site.name}": {AZURE_CONTROLLER: "yes"}
+        for site in design.sites
+        if site.name in homes and _is_open(site, AZURE_CONTROLLER)
+        if _are_all_controllers_at(blueprint, site.name)
+        if not _was_decided_without_controller_in_azure(design, site)
+    }
+
+
+def _are_all_controllers_at(blueprint: Blueprint, home: str) -> bool:
+    names = blueprint.directories[home]
+    sites = {
+        blueprint.clusters[vm.cluster].site for vm in blueprint.controllers_of_site_domain(home)
+    }
+    sites.update(
+        site.name
+        for site in blueprint.sites.values()
+        if site.outside_controller and not set(names).isdisjoint(blueprint.directories[site.name])
+    )
+    return sites == {home} and not any(
+        blueprint.workloads[name].outside_controller for name in names
+    )
+
+
+def _was_decided_without_controller_in_azure(design: Design, site: Entity) -> bool:
+    """Tell whether the customer has signed, confirmed or specified that the site gets none."""
+    signed = binding_signed_site(design, site.name)
+    if signed and signed.answers.get("offsite.azure") == "yes":
+        return signed.answers.get(AZURE_CONTROLLER) != "yes"
+    return site.as_specified.answers.get(LOCAL_CONTROLLER) == "listed" or any(
+        topic_of_id(key) == condition_topic(Proviso.AZURE_CONTROLLER)
+        and reply.choice in (CONFIRM, ASSUME)
+        and (not reply.sites or site.name in reply.sites)
+        for key, reply in design.own_words.answered.items()
+    )
+
+
+def _is_controller_in_azure_enough(design: Design, blueprint: Blueprint, site: Entity) -> bool:
+    """Tell whether a site with a controller in Azure has no other use for a small server."""
+    answers = answers_with_proposals(design, "site", site)
+    if answers.get(AZURE_CONTROLLER) != "yes" or answers.get("offsite.azure") != "yes":
+        return False
+    releases = releases_in(str(guidance()[_STARTS_ALONE].applies["host"]))
+    starts_alone = answers.get("volumes.encryption", "no") == "no" and all(
+        cluster.storage.kind != "smb3" and cluster.host.release in releases
+        for cluster in blueprint.clusters_at(site.name)
+    )
+    has_shares = bool(new_witness_shares(site.name, blueprint.parts_used_by_site(site.name)))
+    return (
+        starts_alone
+        and len(blueprint.controllers_of_site_domain(site.name)) > 1
+        and not must_run_when_isolated(design, site)
+        and (not has_shares or not _is_open(site, SHARE) or _may_take_nas(design, blueprint, site))
+    )
 
 
 def propose_witness_devices(design: Design, blueprint: Blueprint) -> Proposed:
@@ -109,7 +176,12 @@ def _has_signed_witness_server(design: Design, site: Entity) -> bool:
 
 def without_outside_devices(proposed: Mapping[str, Value]) -> dict[str, Value]:
     """Return a site's proposals without the small devices; a change may make them needless."""
-    devices = ((LOCAL_CONTROLLER, ON_SERVER), (OWN_DEVICE, "no"), (SHARE, ON_NAS))
+    devices = (
+        (LOCAL_CONTROLLER, ON_SERVER),
+        (AZURE_CONTROLLER, "yes"),
+        (OWN_DEVICE, "no"),
+        (SHARE, ON_NAS),
+    )
     return {key: value for key, value in proposed.items() if (key, value) not in devices}
 
 
