@@ -24,6 +24,21 @@
   help:
     en: "Leave out what other traffic needs. If replication falls behind, more data is lost."
     ja: "ほかの通信に必要な分を除いた値を入力します。転送が変更量に追いつかないと、失われるデータが増えます。"
+- id: offsite.controller
+  states: directory
+  kind: word
+  open: true
+  rare: true
+  unknown: false
+  change: purchase
+  words: {"yes": {en: "Yes", ja: はい}, "no": {en: "No", ja: いいえ}}
+  default: "no"
+  ask_when: {offsite.azure: ["yes"]}
+  label: {en: "New domain controller in Azure", ja: "Azure へのドメイン コントローラーの追加"}
+  title: {en: "Should a domain controller be added in Azure?", ja: "Azure にドメイン コントローラーを追加しますか"}
+  help:
+    en: "It runs on a small VM and is joined to the site by a VPN. If empty, it is proposed for a planned site whose controllers would all be lost with it."
+    ja: "小規模な仮想マシンで常時稼働させ、サイトとは VPN で接続します。空欄の場合、被災時にドメイン コントローラーをすべて失う計画中のサイトには、追加を提案します。"
 - id: offsite.backup
   open: true
   states: backup

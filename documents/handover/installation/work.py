@@ -63,6 +63,10 @@ def _part_work(context: Context, part: Part) -> Work:
     key, settings = str(part.kind), Settings()
     if part.kind is PartKind.LOAD_BALANCER:
         settings = (("virtual-address", ""),)
+    if part.kind is PartKind.AZURE_CONTROLLER:
+        settings = tuple(
+            (key, "") for key in ("name", "private-address", "directory-site", "vpn-ends")
+        )
     if part.kind in (PartKind.USB_SERVER, PartKind.LOAD_BALANCER) and not part.place.site:
         key = "spare"
     variant = part.of if part.kind is PartKind.SMALL_SERVER else ""

@@ -18,6 +18,7 @@ from knowledge.estate.assessment.answered_conditions import ADD, ASSUME, CONFIRM
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.model import AnswerKey
+from knowledge.estate.planning.azure_controller import AZURE_CONTROLLER
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.inference.domain_controllers import ON_SERVER
 from knowledge.reasoning.unstated_disks import DISKS
@@ -113,13 +114,16 @@ def _choices_on_condition(advice: Advice, decision: kinds.Conditional) -> list[C
         else replace(choice, states_facts=True)
         for choice in choices
     ]
-    if condition.proviso is not Proviso.CONTROLLER_AT_SITE:
+    if condition.proviso is Proviso.AZURE_CONTROLLER:
+        added = tuple((Point("site", (site,), AZURE_CONTROLLER), "yes") for site in condition.sites)
+    elif condition.proviso is Proviso.CONTROLLER_AT_SITE:
+        added = tuple((point, ON_SERVER) for point in facts)
+    else:
         return choices
     # Nobody is asked to confirm a controller after saying that none runs, or asking for one.
-    is_missing = decision.current == DENY or all(
-        answer_at(advice, point).value == "add" for point in facts
-    )
-    added = tuple((point, ON_SERVER) for point in facts)
+    is_missing = decision.current == DENY or {
+        answer_at(advice, point).value for point in facts
+    } == {"add"}
     choices[0] = replace(choices[0], is_recommended=not is_missing)
     return [*choices, Choice(ADD, is_acceptable=True, is_recommended=is_missing, changes=added)]
 

@@ -39,6 +39,7 @@ from knowledge.tables.choices import TradeEntry, trades_by_topic
 ALL_INSIDE, SMALL_POOL = "all-controllers-inside", "small-pool"
 SMALL_SERVER, SECOND_SITE, TWO_HOSTS = "small-server", "second-site", "two-hosts"
 ONE_RECOVERY_HOST = "recovery-site-of-one-host"
+IN_AZURE = "azure"
 _Changes = dict[str, list[Edit]]
 
 
@@ -112,6 +113,8 @@ def _with_options(advice: Advice, trade: Trade, needs: Mapping[str, Row]) -> Tra
     )
     if reason.choice == SMALL_SERVER and changes[SECOND_SITE]:
         reason = reason._replace(choice=SECOND_SITE)
+    elif (reason.choice, trade.current) == (SMALL_SERVER, IN_AZURE):
+        reason = reason._replace(choice=IN_AZURE)
     needed_for = next((needs[name] for name in trade.workloads if name in needs), None)
     choices = (
         Choice(
@@ -176,7 +179,9 @@ def _plan_with_second_hosts(advice: Advice, site: str) -> Edit:
 
 
 def _controller_at_other_site(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
-    if trade.current == SMALL_SERVER or not (other := _other_site_of_domain(advice, trade.sites)):
+    if trade.current in (SMALL_SERVER, IN_AZURE) or not (
+        other := _other_site_of_domain(advice, trade.sites)
+    ):
         return {}
     return {SMALL_SERVER: [], SECOND_SITE: [(Point("site", (other,), LOCAL_CONTROLLER), "add")]}
 

@@ -12,6 +12,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
 from knowledge.briefing.choices.trade_options import (
     ALL_INSIDE,
+    IN_AZURE,
     ONE_RECOVERY_HOST,
     SMALL_POOL,
     SMALL_SERVER,
@@ -30,6 +31,7 @@ from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.risks import risks_except_migration_steps
 from knowledge.estate.blueprint.backup import HOUR_S, NEW_STORE, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Event, Origin, Workload
+from knowledge.estate.planning.azure_controller import AZURE_CONTROLLER
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.inference.domain_controllers import LOCAL_CONTROLLER, ON_SERVER
 from knowledge.search.changes import Point
@@ -222,15 +224,25 @@ def _just_misses_restart(workload: Workload, cluster: Cluster) -> bool:
 
 
 def _trade_on_small_servers(advice: Advice) -> Iterator[Trade]:
-    blueprint, proposed = blueprint_of(advice), advice.design.proposed
-    sites = [
-        site
-        for site in blueprint.sites
-        if proposed.get(f"site:{site}", {}).get(LOCAL_CONTROLLER) == ON_SERVER
-    ]
-    if sites:
-        facts = [(ALL_INSIDE, name) for site in sites for name in blueprint.directories[site]]
-        yield build_trade(advice, ALL_INSIDE, facts=facts, sites=sites, current=SMALL_SERVER)
+    blueprint = blueprint_of(advice)
+    by_place = group_by_key(
+        (_place_of_outside_controller(advice, site), site) for site in blueprint.sites
+    )
+    for place in (SMALL_SERVER, IN_AZURE):
+        if sites := by_place.get(place):
+            facts = [(ALL_INSIDE, name) for site in sites for name in blueprint.directories[site]]
+            yield build_trade(advice, ALL_INSIDE, facts=facts, sites=sites, current=place)
+
+
+def _place_of_outside_controller(advice: Advice, site: str) -> str:
+    """Return the option that we propose for a controller outside a site's cluster, if any."""
+    proposed, blueprint = advice.design.proposed.get(f"site:{site}", {}), blueprint_of(advice)
+    if proposed.get(LOCAL_CONTROLLER) == ON_SERVER:
+        return SMALL_SERVER
+    if proposed.get(AZURE_CONTROLLER) != "yes" or blueprint.sites[site].outside_controller:
+        return ""
+    machines = blueprint.controllers_of_site_domain(site)
+    return IN_AZURE if all(blueprint.clusters[vm.cluster].clustered for vm in machines) else ""
 
 
 def _trade_on_pools_of_two(advice: Advice) -> Iterator[Trade]:
