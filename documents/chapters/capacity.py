@@ -20,6 +20,7 @@ from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import (
     is_fullest_nearly_but_not_over_full,
     lacks_spare_host_after_failover,
+    senders_by_growth_on_assumed_change,
     sites_with_link_enough_only_today,
     source_sites_by_link_load,
     tightest_case_where_memory_may_not_fit,
@@ -88,8 +89,15 @@ def capacity_section(context: Context) -> Iterator[str]:
             has_growth=bool(today),
         )
     yield context.join_sentences(_sentences_explaining_nearly_full_resources(context, uses))
-    if any(load.is_range for load in source_sites_by_link_load(briefing_of(context.advice))):
-        yield context.text("load.range")
+    if senders := senders_by_growth_on_assumed_change(briefing_of(context.advice)):
+        growth = (
+            context.text(
+                "load.range.with-growth" if has_growth else "load.range.without-growth",
+                sites=context.display_names(sites, "site"),
+            )
+            for has_growth, sites in senders.items()
+        )
+        yield context.join_sentences([context.text("load.range"), *growth])
     if tight := sites_with_link_enough_only_today(briefing_of(context.advice)):
         yield context.text("load.no-room-to-grow", sites=context.display_names(tight, "site"))
     yield context.join_sentences(_long_first_copy_sentences(context))

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from typing import NamedTuple
+
 from knowledge.briefing.briefing import Briefing, briefing_of
 from knowledge.briefing.checks import rows_of_all_misses
 from knowledge.briefing.standing import Standing
+from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.failures.situation import may_lack_service_monitoring
 from knowledge.estate.assessment.failures.ways import Way
 from knowledge.estate.assessment.model import Row
@@ -16,6 +20,16 @@ from knowledge.search.methods.table import Method
 from knowledge.search.proposals.ranking import requirement_key
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
+
+_WORTH_TELLING = 0.9
+"""The largest ratio of costs for which the summary mentions a slower recovery."""
+
+
+class CheaperRestore(NamedTuple):
+    """Replicated workloads that could be restored instead, and the estimated saving."""
+
+    workloads: tuple[str, ...]
+    percent_saved: int
 
 
 def variant_overall_status(variant: Variant) -> Standing:
@@ -37,6 +51,30 @@ def missed_rows_worse_than_other_variant(variant: Variant, other: Variant) -> li
     """Return the requirements that a variant misses and in which the other does better."""
     is_worse = worse_than(briefing_of(other.advice).assessment.rows, requirement_key)
     return [row for row in rows_missed_by_variant(variant) if is_worse(row)]
+
+
+def cheaper_restore(chosen: Variant, rivals: Iterable[Variant]) -> CheaperRestore | None:
+    """Return the rival that restores replicated systems within their targets for clearly less."""
+    replicated = blueprint_of(chosen.advice).workloads
+    for rival in (rival for rival in rivals if rival.condition == BACKUP_RESTORE):
+        cost = rival.ranking_measures.cost_relative_to(chosen.ranking_measures)
+        names = tuple(
+            name
+            for name, workload in blueprint_of(rival.advice).workloads.items()
+            if workload.offsite
+            and not workload.copy
+            and name in replicated
+            and replicated[name].copy
+        )
+        is_cheaper = cost and cost.sign < 0 and (cost.ratio or 1) <= _WORTH_TELLING
+        if (
+            cost
+            and is_cheaper
+            and names
+            and not missed_rows_worse_than_other_variant(rival, chosen)
+        ):
+            return CheaperRestore(names, percent_saved=round(100 * (1 - (cost.ratio or 1))))
+    return None
 
 
 def failures_worse_with_host_count(count: HostCount, present: HostCount) -> dict[str, Way]:

@@ -16,6 +16,7 @@ from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
 from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
+from knowledge.estate.capacity.replica_changes import growth_on_assumed_change
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case, Shortage
 
 
@@ -105,6 +106,16 @@ def gives_link_barely_enough_speed(briefing: Briefing, change: PlannedChange) ->
         {source, load.target} == {*change.sites} and only_just_suffices(load.most, load.available)
         for load, sources in source_sites_by_link_load(briefing).items()
         for source in sources
+    )
+
+
+def senders_by_growth_on_assumed_change(briefing: Briefing) -> dict[bool, list[str]]:
+    """Return the sites whose daily change is assumed, by whether their link includes growth."""
+    blueprint, loads = briefing.blueprint, source_sites_by_link_load(briefing)
+    sites = dict.fromkeys(site for load in loads if load.is_range for site in loads[load])
+    return group_by_key(
+        (bool(growth_on_assumed_change(blueprint.max_growth_percent_at(site))), site)
+        for site in sites
     )
 
 

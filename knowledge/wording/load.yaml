@@ -18,6 +18,8 @@ first-copy: {en: "Initial replication to {target} sends whole disks: {size} take
 first-copy.carry: {en: "Initial replication to {target} sends whole disks: {size} take {time} at {mbps} Mbps. Until then the VMs have no replica; using external media shortens that.", ja: "{target}への初期レプリケーションでは全データを送る。{size} の転送には、{mbps} Mbps で{time}かかる。完了までは復旧に使えないため、急ぐ場合は外部メディアで搬送する。"}
 no-room-to-grow: {en: "The WAN link from {sites} carries the high end of the assumed daily change today, but lacks our usual room for growth. Measure the daily change.", ja: "{sites}からの回線は、仮定した変更量の上限でも現状では足りるが、通常見込む増加分の余裕はない。1 日の変更量を実測して確認する。"}
 range: {en: "Where the daily change of data is assumed, the bandwidth is a range, and its upper end counts.", ja: "1 日の変更量を仮定した回線は、必要な帯域幅を範囲で示し、上限の値で判定する。"}
+range.with-growth: {en: "The range from {sites} includes the planned growth.", ja: "{sites}からの回線の範囲には、計画した増加分を含む。"}
+range.without-growth: {en: "The range from {sites} is for today's data, without growth.", ja: "{sites}からの回線の範囲は現在のデータ量によるもので、増加分を含まない。"}
 vcpus: {en: "{n} vCPUs", ja: "{n} vCPU"}
 vcpus.one: {en: "{n} vCPU", ja: "{n} vCPU"}
 column.cluster: {en: Where, ja: 対象}

@@ -281,9 +281,11 @@ method.host-cluster: {en: "restarts on another host", ja: "別のホストで再
 method.none: {en: "tied to one host", ja: "1 台のホストに固定"}
 method.added: {en: "added DC, AD replication", ja: "追加の DC (AD の複製あり)"}
 method.copy: {en: "a replica is kept here", ja: "レプリカを保持"}
+method.backup: {en: "a backup is kept here", ja: "バックアップを保持"}
 method.third-copy: {en: "3rd replica, not assessed", ja: "第 3 の複製 (評価対象外)"}
 method.copy-damaged: {en: "replica is damaged too", ja: "レプリカも破損"}
 method.copy-lost: {en: "replica not available", ja: "レプリカは利用不可"}
+method.backup-lost: {en: "backup not available", ja: "バックアップは利用不可"}
 method.not-judged: {en: "not assessed for this failure", ja: "この障害では評価対象外"}
 method.various: {en: "differs by system", ja: "システムごとに異なる"}
 method.in-doubt: {en: "may stay down", ja: "停止のおそれ"}

@@ -118,6 +118,7 @@ ports.fc-san: {en: Fibre Channel, ja: FC}
 ports.shared-sas: {en: SAS, ja: SAS}
 ports.ordinary: {en: "We propose 1 Gbps for up to {machines} small VMs without shared storage.", ja: "共有ストレージがなく、小規模な仮想マシンが {machines} 台以下であるため、1 Gbps とする。"}
 ports.fast.s2d: {en: "At this size we propose 25 Gbps with RDMA for S2D (our threshold: {hosts} hosts, or a host with more than {gb} GB for VMs).", ja: "規模に応じて、S2D の通信は 25 Gbps (RDMA) とする (基準: ホストが {hosts} 台以上、または仮想マシン用メモリがホストあたり {gb} GB 超)。"}
+ports.fast.s2d-and-vms: {en: "We propose 25 Gbps for all ports, with RDMA for S2D, because a host has more than {gb} GB for VMs.", ja: "ホスト 1 台の仮想マシン用メモリが {gb} GB を超えるため、全ポートを 25 Gbps とし、S2D の通信には RDMA を使用する。"}
 ports.fast.iscsi: {en: "We propose 25 Gbps because a host has more than {gb} GB for VMs.", ja: "ホスト 1 台の仮想マシン用メモリが {gb} GB を超えるため、25 Gbps とする。"}
 
 # `value.RECORD` continues a value and `why.RECORD` its reason. Neither says more than the record, whose values it may use.

@@ -41,6 +41,8 @@ site-loss.copy-backup: {en: "Keep a copy off site.", ja: "遠隔地にコピー�
 site-loss.copy-backup.note: {en: "With the copy, {whom} can be restored.", ja: "コピーがあれば{whom}を復元できる。"}
 site-loss.copy-backup.note.partly: {en: "To restore {whom}, the backup first has to include all its data.", ja: "{whom}を復元するには、先に全データをバックアップの対象にする必要がある。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
+site-loss.place: {en: "It is kept at {sites}.", ja: "保管先は{sites}である。"}
+site-loss.third-place: {en: "It is kept at a third location or in the cloud.", ja: "保管先は第 3 の拠点またはクラウドである。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}
 single-disk: {en: One disk, ja: ディスクの故障に伴う停止}
 single-witness: {en: The quorum witness, ja: クォーラム監視の障害に伴う停止}

@@ -56,6 +56,8 @@ def build_bands_and_arrows(
                 continue
             line = _label_for_how_copy_is_started(briefing, home, route, words)
             band = _band_of_copies_at_target(len(bands), group, home, route, line, words)
+            if route.is_backup:
+                band = replace(band, card=_card_holding_backup(briefing.blueprint, route))
             bands[band.key] = band
             arrows[band.key] = Arrow(
                 senders[route.source],
@@ -64,7 +66,8 @@ def build_bands_and_arrows(
                 synchronous=route.synchronous,
                 mutual=route.product == CONTROLLER,
             )
-            senders.setdefault(band.card, band.key)
+            if not route.is_backup:
+                senders.setdefault(band.card, band.key)
     controllers = {
         vm: key
         for key, band in bands.items()
@@ -81,6 +84,20 @@ def build_bands_and_arrows(
                 source=controllers[partner], target=band.key, words=words
             )
     return bands, arrows
+
+
+def _card_holding_backup(blueprint: Blueprint, route: Route) -> str:
+    """Return the card of the site that keeps an off-site backup, or else a card of its own."""
+    backup = blueprint.sites[blueprint.clusters[route.source].site].backup.offsite
+    site = backup.place.site if backup else ""
+    return blueprint.clusters_at(site)[0].name if site else OFF_SITE
+
+
+def _label_of_unused_copy(route: Route, words: Words) -> Label:
+    """Return the label that says only what kind of copy a band is."""
+    if route.is_backup:
+        return words.label_for_wording_key("method.backup")
+    return words.label_for_wording_key("method.third-copy" if route.extends else "method.copy")
 
 
 def directory_arrow(*, source: int, target: int, words: Words) -> Arrow:
@@ -203,7 +220,7 @@ def _band_of_copies_at_target(
             )
     return Band(
         key=key,
-        card=route.target or (OFF_SITE if route.is_backup else AZURE),
+        card=route.target or AZURE,
         home=home.card,
         workloads=home.workloads,
         rank=home.rank,
@@ -237,7 +254,7 @@ def _label_for_how_copy_is_started(
         recovers_from_route_copy(briefing.blueprint, recovery, route) for recovery in recoveries
     ):
         return words.recovery_way_label(recoveries[0].own_way)
-    return words.label_for_wording_key("method.third-copy" if route.extends else "method.copy")
+    return _label_of_unused_copy(route, words)
 
 
 def _band_for_added_domain_controller(key: int, machine: Machine, words: Words) -> Band:

@@ -217,11 +217,16 @@ def _band_after_failure(
         standing = fate.standing if fate else Standing.MET
         band = replace(band, fate=fate, line=recovery_outcome_label(fate, words), standing=standing)
     elif band.route:
-        band = replace(band, line=words.label_for_wording_key("method.copy"))
+        key = "method.backup" if band.route.is_backup else "method.copy"
+        band = replace(band, line=words.label_for_wording_key(key))
     if found and all(corruption_reaches_vms_or_copy(recovery, band.route) for recovery in found):
         return _band_with_all_vms_crossed_out(
             band, words.label_for_wording_key("method.copy-damaged")
         )
+    if band.route and band.route.is_backup and not by_copy:
+        # Its repository stands beside the hosts of the card, and is lost only with their site.
+        lost = words.label_for_wording_key("method.backup-lost")
+        return _band_with_all_vms_crossed_out(band, lost) if card.damage.failure == "site" else band
     return (
         _band_with_copies_started(band, words)
         if by_copy and (band.route or band.kept)

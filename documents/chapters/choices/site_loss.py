@@ -18,6 +18,7 @@ from knowledge.tables.method_support import Support, SupportLevel
 from knowledge.text.estate.assessment import duration_range_text
 from knowledge.text.explanation import duration_text
 
+_WMI = "vhd-set-replica-through-wmi"
 _RECORDS = {
     key: kind.record
     for key, kind in copy_kinds_by_id().items()
@@ -129,6 +130,8 @@ def _remarks_on_second_copy(context: Context, workload: Workload) -> Iterator[st
             if workload.copy
             else "why_design.copy.peers.meanwhile"
         )
+    if _replicates_vhd_set(context, workload):
+        yield context.with_citations(context.text(f"support.{_WMI}"), guidance()[_WMI])
     decision = context.advice.decision("second_copy", workload.name)
     required = any(need.event is Event.SITE for need in workload.requirements)
     if decision.fallback == "nothing" and not required:
@@ -138,6 +141,14 @@ def _remarks_on_second_copy(context: Context, workload: Workload) -> Iterator[st
     else:
         yield from options.caveats_on_decision(context, decision)
         yield options.wish_followed_over_better_option_text(context, decision)
+
+
+def _replicates_vhd_set(context: Context, workload: Workload) -> bool:
+    return (
+        workload.guest_layer == "guest-cluster"
+        and bool(workload.copy and workload.copy.kind == HYPER_V_REPLICA)
+        and context.blueprint.choice("guest_storage", workload.name).option == "vhd-set"
+    )
 
 
 def _sentences_on_adding_hyper_v_replica(context: Context) -> Iterator[str]:

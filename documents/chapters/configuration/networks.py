@@ -152,6 +152,9 @@ def _reason_for_proposed_port_speed(context: Context, site: str) -> str:
     if proposed_answers_for(context.advice.design, "site", site).get(SPEED) == ORDINARY:
         return context.text("settings.ports.ordinary", machines=figure(TINY_SITE, "machines"))
     limits = {"hosts": figure(RDMA, "hosts"), "gb": figure(SMALL_ESTATE, "memory_gb")}
+    ports = (port for cluster in context.blueprint.clusters_at(site) for port in cluster.host.ports)
+    if {port.speed for port in ports} >= {"from-25", "rdma-25"}:
+        return context.text("settings.ports.fast.s2d-and-vms", **limits)
     for question, key in (("s2d.network", "s2d"), ("adapters_speed", "iscsi")):
         if context.advice.is_proposed("site", site, question):
             return context.text(f"settings.ports.fast.{key}", **limits)

@@ -4,12 +4,47 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from documents.chapters.choices.variants import compared_variants_by_number
 from documents.writing.context import Context
+from documents.writing.markdown import escape
+from knowledge.briefing.alternatives import cheaper_restore
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.estate.capacity.synchronous_writes import synchronous_workloads_by_route
+from knowledge.text.estate.capacity import coarse_duration_text
 
 
 def remarks_on_copies(context: Context) -> Iterator[str]:
     """Yield the sentences that apply to the design, in Markdown."""
+    if in_azure := [
+        workload
+        for workload in context.workloads
+        if workload.offsite and workload.offsite.is_in_azure
+    ]:
+        yield context.text(
+            "front_page.copies.azure",
+            vms=context.vm_count_text(sum(len(workload.stated_members) for workload in in_azure)),
+            sources=context.display_names((workload.site for workload in in_azure), "site"),
+        )
     routes = synchronous_workloads_by_route(context.blueprint)
     if waiting := [workload.name for alike in routes.values() for workload in alike]:
         yield context.text("front_page.synchronous", whom=context.display_names(waiting))
+    for copy in long_first_copies(briefing_of(context.advice)):
+        if copy.is_very_long:
+            yield context.text(
+                "front_page.first-copy.carry" if copy.can_be_carried else "front_page.first-copy",
+                target=escape(copy.target),
+                time=coarse_duration_text(copy.seconds, context.language),
+            )
+    yield _sentence_on_cheaper_restore(context)
+
+
+def _sentence_on_cheaper_restore(context: Context) -> str:
+    if not any(workload.copy for workload in context.workloads):
+        return ""
+    variants = [*compared_variants_by_number(context).values()]
+    if not (variants and (offer := cheaper_restore(variants[0], variants[1:]))):
+        return ""
+    whom = context.display_names(offer.workloads)
+    text = context.text("front_page.cheaper-restore", whom=whom, percent=offer.percent_saved)
+    return context.with_section_reference(text, "variants")

@@ -178,7 +178,9 @@ def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:
         if point.part is Incident.SWITCH:
             sites = point.sites
         elif point.part is Incident.ISOLATION and _only_lacks_controller(advice, point):
-            sites = sites_of(advice, point.workloads)
+            sites = sites_of(
+                advice, [name for stop in point.worse_stops for name in stop.workloads]
+            )
         else:
             continue
         yield build_trade(
@@ -187,7 +189,9 @@ def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:
 
 
 def _only_lacks_controller(advice: Advice, point: SinglePoint) -> bool:
-    providers = (blueprint_of(advice).workloads.get(stop.slowest.provider) for stop in point.stops)
+    providers = (
+        blueprint_of(advice).workloads.get(stop.slowest.provider) for stop in point.worse_stops
+    )
     return all(provider and provider.product == CONTROLLER for provider in providers)
 
 

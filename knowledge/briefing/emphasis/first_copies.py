@@ -14,6 +14,8 @@ from knowledge.estate.capacity.replication import Replication
 
 _LONG_S = 86_400
 """A copy that is done within a day needs no planning."""
+_VERY_LONG_S = 14 * _LONG_S
+"""A longer one decides when the project protects anything, so the summary tells it."""
 
 
 @dataclass(frozen=True)
@@ -26,6 +28,11 @@ class FirstCopy:
     mbps: int
     can_be_carried: bool
     """Whether the target is a site, to which disks can be brought."""
+
+    @property
+    def is_very_long(self) -> bool:
+        """Whether it takes more than two weeks."""
+        return self.seconds > _VERY_LONG_S
 
 
 def long_first_copies(briefing: Briefing) -> Iterator[FirstCopy]:

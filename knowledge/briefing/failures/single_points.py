@@ -47,6 +47,8 @@ class SinglePoint:
     sites: tuple[str, ...]
     stops: tuple[Stop, ...]
     """One stop for each way in which workloads come back, the worst first."""
+    worse_stops: tuple[Stop, ...] = ()
+    """The same without the workloads that a host failure stops as long."""
 
     @property
     def workloads(self) -> tuple[str, ...]:
@@ -61,7 +63,7 @@ class SinglePoint:
     @property
     def facts(self) -> tuple[str, ...]:
         """Who is concerned, for the id of a decision."""
-        return *self.sites, *self.workloads
+        return *self.sites, *(name for stop in self.worse_stops for name in stop.workloads)
 
     @property
     def recovers_by_itself(self) -> bool:
@@ -89,8 +91,27 @@ def _find_single_points(briefing: Briefing) -> Iterator[SinglePoint]:
             for site, failure in at_sites.items()
         }
         if sites := tuple(site for site in briefing.sites if stopped.get(site)):
-            recoveries = (recovery for site in sites for recovery in stopped[site])
-            yield SinglePoint(part, sites, _stops_by_recovery_way(recoveries))
+            worse = [recovery for site in sites for recovery in stopped[site]]
+            down = (
+                recovery
+                for site in sites
+                for recovery in briefing.worst_recoveries_after_failure_at_site(
+                    at_sites[site]
+                ).values()
+                if _is_stopped(recovery.cell)
+            )
+            yield SinglePoint(
+                part=part,
+                sites=sites,
+                stops=_stops_by_recovery_way([*worse, *down]),
+                worse_stops=_stops_by_recovery_way(worse),
+            )
+
+
+def _is_stopped(cell: Cell) -> bool:
+    """Tell whether a system needs a repair or an operator before it runs again."""
+    way = _way_or_down_if_outage_unbounded(cell)
+    return way is not Way.OPEN and way.severity_rank > Way.WAITS.severity_rank
 
 
 def _affects_platform_or_controller(failure: Failure) -> bool:

@@ -35,6 +35,12 @@ def workloads_lost_with_site(briefing: _Briefing) -> dict[str, tuple[str, ...]]:
     return {site: tuple(names) for site, names in lost.items()}
 
 
+def workloads_in_backup(blueprint: Blueprint, names: Iterable[str]) -> tuple[str, ...]:
+    """Return some workloads without those that their site's backup leaves out."""
+    left_out = {name for site in blueprint.sites.values() for name in site.backup.left_out}
+    return tuple(name for name in names if name not in left_out)
+
+
 def workloads_partly_in_offsite_backup(blueprint: Blueprint, names: Iterable[str]) -> list[str]:
     """Return those of some workloads of which the off-site backup lacks some or all data."""
     return [

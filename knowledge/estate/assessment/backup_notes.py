@@ -17,6 +17,7 @@ from knowledge.estate.capacity.backup_store import (
     backup_store_size_needed,
 )
 from knowledge.estate.capacity.offsite_restores import OFFSITE_PROPOSAL
+from knowledge.estate.capacity.replica_changes import RANGE
 from knowledge.estate.capacity.restore_limits import TOMBSTONE, needs_restore_to_replacement_host
 from knowledge.estate.capacity.restore_schedule import REPLAY
 from knowledge.guidance import figure
@@ -86,7 +87,10 @@ def _store_size_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
     )
     if backup.changed_percent is None:
         usual, database = figure(CHANGE, "percent"), figure(CHANGE, "database_percent")
-        yield _backup_note("change", CHANGE, percent=usual, database=database)
+        least, most = figure(RANGE, "least_percent"), figure(RANGE, "most_percent")
+        yield _backup_note(
+            "change", CHANGE, least=least, most=most, percent=usual, database=database
+        )
     by_days: dict[int, list[str]] = {}
     for name, kept_s in sorted(backup.kept_longer_s.items()):
         by_days.setdefault(kept_s // DAY_S, []).append(name)

@@ -18,6 +18,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.outcomes.lost_data import (
+    workloads_in_backup,
     workloads_partly_in_offsite_backup,
     workloads_restored_after_site_loss,
 )
@@ -25,6 +26,7 @@ from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, common_lead_hours
 from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.estate.assessment.provisos import Proviso
+from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.capacity.offsite_restores import (
     sites_of_restores,
     unordered_backup_bandwidths,
@@ -271,6 +273,8 @@ def _note_text(
     words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice, after: Advice
 ) -> str:
     key, names = f"trades.{decision.topic}.{choice.id}.note", decision.workloads
+    if decision.topic == "site-loss":
+        names = workloads_in_backup(blueprint_of(after), names)
     is_copy = (decision.topic, choice.id) == ("site-loss", "copy-backup")
     gaps = workloads_partly_in_offsite_backup(blueprint_of(after), names) if is_copy else []
     whole = [name for name in names if name not in gaps]
@@ -284,7 +288,22 @@ def _note_text(
         texts.insert(
             0, first_existing_phrase(keys, words.language, whom=words.name_subjects(whole))
         )
+    if is_copy:
+        texts += _place_of_backup_texts(words, blueprint_of(after), decision.sites)
     return join_sentences(texts, words.language)
+
+
+def _place_of_backup_texts(
+    words: _DecisionWriter, blueprint: Blueprint, sites: Iterable[str]
+) -> Iterator[str]:
+    places = (blueprint.sites[site].backup.copy_place for site in sites if site in blueprint.sites)
+    holders = dict.fromkeys(place.site for place in places if place)
+    if named := [*filter(None, holders)]:
+        yield phrase(
+            "trades.site-loss.place", words.language, sites=words.name_subjects(named, "site")
+        )
+    if "" in holders:
+        yield phrase("trades.site-loss.third-place", words.language)
 
 
 def _drawback_text(decision: kinds.Decision, choice: kinds.Choice, language: str) -> str:

@@ -54,8 +54,8 @@ def after_choice(design, topic, choice):
     return parse(write(chosen)).design
 
 
-def signed(result):
-    return parse(write(approved(result.advice, "1.0", AS_OF))).design
+def signed(result, version="1.0"):
+    return parse(write(approved(result.advice, version, AS_OF))).design
 
 
 def page_one(result, language="en"):

@@ -38,7 +38,7 @@ from knowledge.guidance import figure
 from knowledge.reasoning.resolved_answers import other_site_for_second_copy, resolved_answers_of
 from knowledge.search.proposals.answers.backups import is_new_site
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
-from knowledge.search.proposals.answers.tiny_sites import SPEED
+from knowledge.search.proposals.answers.tiny_sites import SPEED, is_tiny_site
 from knowledge.search.proposals.open_points import TWO_PLACES, Proposed, is_unanswered
 from knowledge.search.trials import MISSED
 
@@ -159,6 +159,8 @@ def place_for_backup_copy(advice: Advice, site: str) -> str:
     blueprint = blueprint_of(advice)
     if not (target := site_for_backup_copy(blueprint, advice.design, site)):
         return Area.THIRD.value
+    if _is_tiny_branch_of(advice, target, site):
+        return Area.THIRD.value
     link, answers = build_link(advice, site, target), resolved_answers_of(advice).sites[site]
     copy = new_offsite_backup(blueprint, site, answers, place_of_site(target))
     are_ports_open = advice.is_proposed("site", target, SPEED)
@@ -173,6 +175,18 @@ def place_for_backup_copy(advice: Advice, site: str) -> str:
             advice, site
         )
     return SECOND_SITE if has_room else Area.THIRD.value
+
+
+def _is_tiny_branch_of(advice: Advice, branch: str, home: str) -> bool:
+    """Tell whether a site is tiny beside another, and has no part in its recovery."""
+    design = advice.design
+    copied = (workload.answers.get("site") for workload in design.workloads_copied_to(branch))
+    return (
+        design.site(branch).answers.get("role") != "dr"
+        and home not in copied
+        and is_tiny_site(design, design.site(branch))
+        and not is_tiny_site(design, design.site(home))
+    )
 
 
 def _are_related(advice: Advice, site: str, target: str) -> bool:

@@ -1,0 +1,46 @@
+"""Gives large new S2D hosts 25 Gbps for their VMs too, and not only for their pool."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from facts.design import Design
+from facts.sections.prices import Kind
+from facts.versions.earlier_defaults import signed_quantity
+from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.guidance import figure
+
+SMALL_ESTATE = "small-estate-starts-with-two-hosts"
+_ORDINARY, _FAST, _FAST_POOL = "from-10", "from-25", "rdma-25"
+
+
+def with_fast_vm_ports_on_large_hosts(blueprint: Blueprint, design: Design) -> Blueprint:
+    """Return the blueprint with 25 Gbps on all ports of such hosts. No question asks for them."""
+    faster = {
+        name: _with_fast_ports(cluster)
+        for name, cluster in blueprint.clusters.items()
+        if (cluster.host.memory_gb or 0) > figure(SMALL_ESTATE, "memory_gb")
+        if {port.speed for port in cluster.host.ports} == {_ORDINARY, _FAST_POOL}
+        if not cluster.existing and _are_ports_open(blueprint, design, cluster.site)
+    }
+    return replace(blueprint, clusters={**blueprint.clusters, **faster}) if faster else blueprint
+
+
+def _are_ports_open(blueprint: Blueprint, design: Design, site: str) -> bool:
+    """Tell whether a site's hosts are bought with ports that are neither specified nor signed."""
+    terms = blueprint.terms.for_site(site)
+    slow, fast = (signed_quantity(design, Kind.HOST_PORT, site, speed) for speed in ("10g", "25g"))
+    return (
+        not ("servers" in terms.owned or terms.reused_hosts)
+        and blueprint.sites[site].stated_adapters is None
+        and design.site(site).answers.get("adapters_speed") not in ("below-10", _ORDINARY, "rdma")
+        and bool(fast or not slow)
+    )
+
+
+def _with_fast_ports(cluster: Cluster) -> Cluster:
+    ports = tuple(
+        replace(port, speed=_FAST) if port.speed == _ORDINARY else port
+        for port in cluster.host.ports
+    )
+    return replace(cluster, host=replace(cluster.host, ports=ports))
