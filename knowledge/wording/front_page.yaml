@@ -43,7 +43,7 @@ copies.many: {en: "Replicas are kept at several sites.", ja: "レプリカは、
 synchronous: {en: "Each write of {whom} waits for the other site.", ja: "{whom}は、書き込みのたびに相手サイトの応答を待つ。"}
 copies.azure: {en: "Azure Site Recovery replicates {vms} at {sources} to Azure.", ja: "{sources}の{vms}を、Azure Site Recovery で Azure へ複製する。"}
 first-copy: {en: "Initial replication to {target} takes {time}, and until then there is no replica.", ja: "{target}への初期レプリケーションには{time}かかり、完了するまでレプリカはない。"}
-first-copy.carry: {en: "Initial replication to {target} takes {time} over the WAN link, so send the first copy on external media.", ja: "{target}への初期レプリケーションは回線では{time}かかるため、外部メディアで搬送する。"}
+first-copy.carry: {en: "Initial replication to {target} takes {time} over the WAN link, so use external media for it.", ja: "{target}への初期レプリケーションは回線では{time}かかるため、外部メディアで搬送する。"}
 cheaper-restore: {en: "Restoring {whom} from an off-site backup, on replacement hosts, would also meet the targets and cost about {percent} % less.", ja: "{whom}は、遠隔地バックアップから代替のホストへ復元しても目標を満たし、その場合は費用が約 {percent} % 下がる。"}
 
 column.event: {en: Event, ja: 事象}

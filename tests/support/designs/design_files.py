@@ -40,7 +40,7 @@ def is_plainly_met(result):
     return briefing_of(result.advice).overall_status is Standing.MET
 
 
-def is_met_given_a_controller_for_azure(result):
-    """Whether the design is met, and its only condition is a controller that Azure reaches."""
-    provisos = [condition.proviso for condition in briefing_of(result.advice).conditions]
-    return (result.status, provisos) == ("met", ["azure-controller"])
+def is_met_with_a_controller_in_azure(result):
+    """Whether the design is plainly met, and orders a domain controller in Azure."""
+    kinds = {item.kind for item in result.assessment.order_items}
+    return is_plainly_met(result) and "azure-controller" in kinds

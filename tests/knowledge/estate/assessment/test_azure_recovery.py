@@ -8,7 +8,7 @@ from knowledge.estate.blueprint.parts import AZURE, PartKind
 from tests.support.designs.design_files import (
     CONTROLLER,
     assess_file,
-    is_met_given_a_controller_for_azure,
+    is_met_with_a_controller_in_azure,
     is_plainly_met,
     rows_of,
 )
@@ -32,7 +32,7 @@ def test_an_nlb_farm_gets_a_load_balancer_in_azure():
     assert balanced_in_azure(result) == ["Web"]
     assert "load-balancer" in {item.kind for item in result.assessment.order_items}
     assert "replace-nlb-in-azure" in {task.id for task in result.advice.tasks}
-    assert is_met_given_a_controller_for_azure(result)
+    assert is_met_with_a_controller_in_azure(result)
 
 
 def test_an_nlb_farm_that_stays_at_its_site_gets_none():
@@ -48,7 +48,7 @@ def test_a_dhcp_server_in_azure_is_at_risk(deployment):
 
 def test_a_role_that_azure_supports_is_met():
     changes = {"DC": CONTROLLER, "DHCP": {"product": "dns-server"}}
-    assert is_met_given_a_controller_for_azure(assess_file("dhcp-in-azure", changes))
+    assert is_met_with_a_controller_in_azure(assess_file("dhcp-in-azure", changes))
 
 
 def test_a_database_at_a_site_without_azure_is_out_of_reach():

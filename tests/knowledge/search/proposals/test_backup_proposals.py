@@ -16,7 +16,7 @@ from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.proposals.taking import adopted, taken
 from tests.support.designs.design_files import (
     assess_file,
-    is_met_given_a_controller_for_azure,
+    is_met_with_a_controller_in_azure,
     is_plainly_met,
     rows_of,
 )
@@ -152,7 +152,7 @@ def test_a_controllers_own_retention_is_judged():
 def test_an_open_line_to_azure_is_ordered():
     result = judged("azure-line")
     assert ordered(result, "line") == {"本社": 20}  # the high end today
-    assert is_met_given_a_controller_for_azure(result)
+    assert is_met_with_a_controller_in_azure(result)
 
 
 @pytest.mark.sweep_repeats

@@ -8,7 +8,7 @@ from hyperv_ha_advisor import report
 from knowledge.estate.assessment.conditions import conditions_on_unstated_facts
 from tests.support.designs.design_files import (
     assess_file,
-    is_met_given_a_controller_for_azure,
+    is_met_with_a_controller_in_azure,
     rows_of,
 )
 
@@ -33,7 +33,7 @@ def test_dhcp_does_not_follow_its_tier_to_azure(seed):
         "Apps": {"depends_on": "DHCP"},
     }
     result = assess_file(AZURE, changes if seed else {})
-    assert is_met_given_a_controller_for_azure(result)
+    assert is_met_with_a_controller_in_azure(result)
     assert (built(result, "DHCP").offsite, built(result, "DHCP").copy) == (None, None)
     assert rows_of(result, "site-loss", "rto")["DHCP"].reason == "azure-assigns-addresses"
 
@@ -70,6 +70,8 @@ def test_dhcp_is_a_condition_where_the_only_host_fails_over_to_azure():
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("site", [{"host_count": 2}, {}])
 def test_no_larger_hosts_are_ordered_for_dhcp(site):
+    # With a controller in Azure, a cluster needs no small server and is no longer much dearer.
+    site = {**site, "offsite": {"controller": "no"}}
     result = assess_file(AZURE, {"Main": site, "All": {"tolerated": {"outage": "8 h"}}})
     assert (result.status, built(result, "DHCP").deployment) == ("met", "dhcp-failover")
     # The VMs have 64 GB, and each host carries half of them.

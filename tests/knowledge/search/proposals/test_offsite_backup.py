@@ -180,6 +180,7 @@ def test_an_existing_backup_takes_no_replica_away():
 @pytest.mark.sweep
 def test_the_backup_that_sizes_a_link_has_its_row():
     till = {"name": "Till", "site": "Far", "disk_gb": 100, "disaster": {"loss": "1 h"}}
+    till["memory"] = 192  # a tiny branch would get no copy
     rows = assess(estate(link={}, more=[till])).assessment.rows
     links = {dict(row.values)["source"]: row for row in rows if row.measure == "bandwidth"}
     assert links["Main"].required == 29
