@@ -68,7 +68,7 @@ ADDED_LATER = (
     ("workload", "shares_load"),
     ("site", "existing.replication"),
     ("site", "existing.witness_device"),
-    *(("site", f"offsite.{key}") for key in ("new_store", "new_line")),
+    *(("site", f"offsite.{key}") for key in ("new_store", "new_line", "controller")),
 )
 """Questions that draw from a stream of their own, so that a seed keeps its other answers."""
 
