@@ -142,7 +142,7 @@ def test_a_number_that_two_sites_share_is_not_read_as_their_sum():
 def test_a_proposed_faster_network_has_its_reason(memory, is_fast):
     machine = f"  - {{name: A, site: S, product: other, processors: 4, memory: {memory}}}"
     networks = proposed(SITE % "host_release: 2025, shared_storage: {s2d: yes}" + machine)
-    assert (phrase("settings.ports.fast.s2d", "en", hosts=4, gb=256) in networks) == is_fast
+    assert (phrase("settings.ports.fast.s2d-and-vms", "en", gb=256) in networks) == is_fast
 
 
 @pytest.mark.parametrize(("outage", "words"), [("1 min", "takes too"), ("5 min", "can take too")])

@@ -200,7 +200,9 @@ def test_every_topic_and_choice_has_its_words():
         assert all({f"trades.{topic}.{own}", f"trades.{own}"} & {*words} for own in entry.choices)
         assert set(entry.settles) <= warning_entries_by_finding().keys()
     for topic in map(condition_topic, set(Proviso) - {Proviso.PLANNED}):
-        assert {f"trades.{topic}{part}" for part in ("", ".fact", ".deny")} <= words.keys()
+        # Whoever lacks fast switches orders them, so that condition is never denied.
+        other = ".add" if topic == condition_topic(Proviso.SWITCH_SPEED) else ".deny"
+        assert {f"trades.{topic}{part}" for part in ("", ".fact", other)} <= words.keys()
     assert ways_out_by_finding().keys() <= warning_entries_by_finding().keys()
 
 
