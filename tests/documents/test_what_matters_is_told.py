@@ -77,7 +77,7 @@ workloads:
 
 
 def effects_of_off_site_options(result):
-    return {own["id"]: own["effect"] for own in decision_on(result, "site-loss")["choices"]}
+    return {entry["id"]: entry["effect"] for entry in decision_on(result, "site-loss")["choices"]}
 
 
 def test_the_off_site_decision_names_its_place_and_only_what_the_copy_holds():

@@ -61,9 +61,9 @@ def set_domain_controller_fields(fact: WideFact, name: str, design: Answers) -> 
 
     The fields do not apply to other products, so those do not depend on the controllers.
     """
-    own = design.workloads[name]
+    subject = design.workloads[name]
     peers, count = domain_controller_count_and_spread(name, design), "instances"
-    if own["instances"].value == 1 and peers.has_neighbour in ("yes", UNKNOWN):
+    if subject["instances"].value == 1 and peers.has_neighbour in ("yes", UNKNOWN):
         # The controllers of a site are each other's partners, whichever workload lists them.
         count = "workload_instances"
         fact.set_from_fact(replace(fact.origins["instances"], field=count))
@@ -74,7 +74,7 @@ def set_domain_controller_fields(fact: WideFact, name: str, design: Answers) -> 
     fact.derive("controller_beside_hosts", peers.beside_hosts, "product")
     fact.derive("controllers_share_a_site", peers.several_here, "product", count, "deployment")
     fact.derive("neighbour_has_partner", peers.neighbour_has_partner, "product")
-    wish, served = own["wishes.second_copy"], peers.neighbour_has_partner
+    wish, served = subject["wishes.second_copy"], peers.neighbour_has_partner
     if wish.value == "application" and served in ("yes", UNKNOWN):
         # The neighbour's partner is the copy that is wished for.
         left = "none" if served == "yes" else UNKNOWN
@@ -112,8 +112,8 @@ def _unknown_answers_on_who_is_served(design: Answers) -> Iterator[tuple[str, st
 
 def domain_controller_count_and_spread(workload: str, design: Answers) -> Peers:
     """Return what the design's controllers mean for a workload, if it may be one itself."""
-    own = design.workloads[workload]
-    product, site = own["product"].value, str(own["site"].value)
+    subject = design.workloads[workload]
+    product, site = subject["product"].value, str(subject["site"].value)
     if product not in (CONTROLLER, UNKNOWN):
         return _NO_CONTROLLER
     peers = [*_controllers_that_may_stand_in(workload, design)]
@@ -132,7 +132,7 @@ def domain_controller_count_and_spread(workload: str, design: Answers) -> Peers:
     there += [shares_domain for name, shares_domain in further.items() if name != site]
     neighbours = [answers for answers in peers if answers["site"].value == site]
     partnered = three_valued_or([_has_remote_partner(answers, design) for answers in neighbours])
-    served = three_valued_and([partnered, _has_no_copy_site(own)])
+    served = three_valued_and([partnered, _has_no_copy_site(subject)])
     off_hosts = site in further and design.sites[site][LOCAL_CONTROLLER].value in BESIDE_HOSTS
     found = (
         three_valued_or([*there, served]),

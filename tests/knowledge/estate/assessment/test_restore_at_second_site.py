@@ -56,7 +56,10 @@ def test_a_restore_that_needs_more_than_the_ports_is_at_risk_until_they_are_fast
     result = result_of(large_restore())
     assert misses(result) == {("at-risk", "stated-rate-exceeds-the-ports")}
     plan = result.to_dict()["plan"]
-    assert (plan["status"], "switch/25g" in {own["code"] for own in plan["order"]}) == ("met", True)
+    assert (plan["status"], "switch/25g" in {entry["code"] for entry in plan["order"]}) == (
+        "met",
+        True,
+    )
 
 
 @pytest.mark.parametrize("changes", [{"ports": "from-25"}, {"hours": 24}])
@@ -86,7 +89,9 @@ workloads:
 
 
 def methods(result):
-    return {name: own.offsite.kind for name, own in result.assessment.blueprint.workloads.items()}
+    return {
+        name: entry.offsite.kind for name, entry in result.assessment.blueprint.workloads.items()
+    }
 
 
 def test_systems_recover_where_their_database_does():

@@ -65,7 +65,7 @@ def test_only_a_rise_in_speed_orders_switches(answers, expected):
 
 def test_existing_switches_of_that_speed_are_a_confirmed_condition_with_a_way_back():
     offered = decision_on(result_of(works(FASTER)), TOPIC)["choices"]
-    assert [(own["id"], own["recommended"]) for own in offered] == [
+    assert [(entry["id"], entry["recommended"]) for entry in offered] == [
         ("add", True),
         ("confirm", False),
     ]
@@ -73,6 +73,8 @@ def test_existing_switches_of_that_speed_are_a_confirmed_condition_with_a_way_ba
     for result in (result_of(design), result_of(signed(result_of(design)))):
         assert switches(result) == {}
         confirmed = briefing_of(result.advice).assessment.confirmed_conditions
-        assert [(own.proviso, own.sites) for own in confirmed] == [("switch-speed", ("Works",))]
+        assert [(entry.proviso, entry.sites) for entry in confirmed] == [
+            ("switch-speed", ("Works",))
+        ]
         assert "It is confirmed that the existing switches carry this speed" in page_one(result)
     assert switches(result_of(after_choice(design, TOPIC, "add"))) == {"switch/10g": 2}

@@ -69,7 +69,7 @@ def test_the_only_controller_of_a_domain_needs_none():
 
 def test_the_small_server_stays_an_option_with_a_way_back():
     offered = decision_on(result_of(main()), OUTSIDE)["choices"]
-    assert [own["id"] for own in offered if own["recommended"]] == ["azure"]
+    assert [entry["id"] for entry in offered if entry["recommended"]] == ["azure"]
     with_server = after_choice(main(), OUTSIDE, "small-server")
     assert controllers_bought(result_of(with_server)) == {"azure-controller", "small-server"}
     for design in (with_server, main()):
@@ -96,7 +96,7 @@ def test_where_it_is_not_proposed_it_is_a_choice_of_the_condition(design):
 
 def test_it_has_parameters_a_build_step_and_a_test():
     context, title = Context(result_of(main()).advice, "en"), "Domain controller in Azure"
-    (work,) = (own for own in work_at_site(context, "Main") if own.title == title)
+    (work,) = (entry for entry in work_at_site(context, "Main") if entry.title == title)
     assert {"private-address", "vpn-ends"} <= dict(work.settings).keys()
     (step,) = (text for _, name, text in installation_steps(context, "Main") if name == title)
     (test,) = (how for name, how, _ in installation_tests(context, "Main") if name == title)
