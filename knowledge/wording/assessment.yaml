@@ -54,7 +54,7 @@ when.named-location: {en: "{what} when one location of {sites} is lost", ja: "{s
 needs-sites: {en: "Risk: it also stops if {sites} is lost, because what it depends on runs only there.", ja: "リスク: 依存先が{sites}でしか稼働しないため、そのサイトの被災時にも停止する。"}
 measured: {en: The time was measured in a test., ja: 時間は試験での実測値である。}
 assumed-change: {en: "This rests on an assumed daily change of {least_percent} to {most_percent} % of the disks.", ja: "この判定は、1 日の変更量をディスクの {least_percent}～{most_percent} % とする仮定に基づく。"}
-assumed-change.statement: {en: "{least_percent} to {most_percent} % of the disks change per day. The bandwidth is planned for the high end.", ja: "1 日の変更量は、ディスクの {least_percent}～{most_percent} % とする。帯域幅は上限の値で見積もる。"}
+assumed-change.statement: {en: "{least_percent} to {most_percent} % of the disks change per day. Replication is planned for the high end.", ja: "1 日の変更量は、ディスクの {least_percent}～{most_percent} % とする。複製の帯域幅は上限の値で見積もる。"}
 cure.state-change: {en: "First specify the daily change at {site}; what follows is for the high end of the assumption.", ja: "まず{site}の 1 日のデータ変更率を確認する。仮定の上限どおりであれば、次のとおり対処する。"}
 when.host-loss: {en: "{what} when a host fails", ja: "ホスト障害時の{what}"}
 when.guest-failure: {en: "{what} when a guest OS fails", ja: "ゲスト OS 障害時の{what}"}
@@ -252,6 +252,8 @@ reason.disk-without-reserve: {en: "The disks fit, but with checkpoints, logs and
 reason.line-to-order: {en: "No bandwidth is specified, so a WAN link that carries the changes is on the order list.", ja: 帯域幅の記入がないため、変更量を転送できる回線を調達品一覧に含めている。}
 reason.line-without-room-for-backup: {en: "The WAN link may not have enough room for the off-site backup.", ja: "遠隔地バックアップを転送する帯域幅が不足するおそれがある。"}
 reason.line-too-slow: {en: The WAN link cannot send the changes of a day within a day., ja: 1 日分の変更を 1 日で転送できない。}
+reason.line-slower-than-writes: {en: "Each write waits for the WAN link, which is slower than the specified writes of the busy hours.", ja: "書き込みのたびに回線の応答を待つが、回線の帯域幅が、変更の多い時間帯の書き込み量に足りない。"}
+reason.ports-slower-than-writes: {en: "Synchronous replication sends at least {needed} Mbps through a host, whose ports carry {limit} Mbps.", ja: "同期レプリケーションでは、ホスト 1 台あたり {needed} Mbps 以上を転送するが、ポートの速度は {limit} Mbps である。"}
 reason.line-behind-in-peaks: {en: Replication can fall behind in busy hours., ja: 変更の多い時間帯に、複製が遅れるおそれがある。}
 reason.line-without-growth: {en: "Enough today, but without our usual margin for growth.", ja: 現状では足りるが、回線に見込む増加分の余裕がない。}
 reason.guest-too-old: {en: "Windows Server {guest} is not supported as a guest on {host} hosts.", ja: "Windows Server {guest} は、{host} のホストのゲストとしてサポートされない。"}
@@ -446,9 +448,10 @@ hint.generic-role-sees-little: {en: "Use a generic script that checks the applic
 hint.data-outside-backup: {en: "Back it up inside the guests.", ja: "ゲスト OS 内でバックアップする。"}
 hint.proposed-rate-is-very-high: {en: "Allow more time for the restore, or have the supplier prove the throughput by a timed restore.", ja: "復元の許容時間を延ばすか、調達先による実測で復元速度を確認する。"}
 hint.stated-rate-exceeds-the-ports: {en: "Give the hosts faster ports, or allow more time for the restore.", ja: "ホストのポートを高速にするか、復元の許容時間を長くする。"}
+hint.ports-slower-than-writes: {en: "Give the hosts faster ports, or replicate asynchronously.", ja: "ホストのポートを高速にするか、非同期レプリケーションにする。"}
 hint.backups-exceed-the-ports: {en: "Give the hosts faster ports, or measure the daily change and enter it.", ja: "ホストのポートを高速にするか、1 日の変更量を実測して確認する。"}
 hint.proposed-rate-exceeds-the-ports: {en: "Give the hosts ports of 10 Gbps, or allow more time for the restore.", ja: "ホストのポートを 10 Gbps にするか、復元の許容時間を長くする。"}
-hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects.", ja: "バックアップ サーバーを、保護対象のホストの外部に配置する。"}
+hint.backup-server-on-protected-hosts: {en: "Run the backup server outside the hosts that it protects, and outside the site if it has to restore after a disaster.", ja: "バックアップ サーバーを、保護対象のホストの外部 (被災後の復元にも使用する場合はサイトの外部) で稼働させる。"}
 hint.gpu-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-s2d-needs-datacenter: {en: "Use the Datacenter edition on the hosts.", ja: "ホストを Datacenter エディションにする。"}
 hint.guest-not-listed-for-shared-gpu: {en: "Upgrade the guest OS, or assign a whole GPU.", ja: "ゲスト OS をアップグレードするか、GPU を 1 枚ずつ割り当てる。"}
@@ -526,11 +529,15 @@ proviso.networks: {en: "redundant host adapters at {sites}", ja: "{sites}の既�
 proviso.replication: {en: "the replication of {whom} being set up as designed", ja: "{whom}のレプリケーションの構成"}
 proviso.outside-data: {en: "storage for {gb} GB of data outside the virtual disks of {machines}", ja: "{machines}の仮想ディスク外にあるデータ ({gb} GB) の格納先の確保"}
 proviso.settings: {en: "{settings} being switched on", ja: "{settings}の有効化"}
+proviso.switch-speed: {en: "switches at {sites} that carry the faster ports", ja: "{sites}の既設スイッチが増速後のポートに対応すること"}
+proviso.peak-writes: {en: "the WAN link from {sites} carrying the peak writes of {whom}", ja: "{sites}からの回線で{whom}のピーク時の書き込みを転送できること"}
 presumed.backup.log_minutes: {en: "Longest interval of log shipping in minutes", ja: "ログ配布の間隔の上限 (分)"}
 setting.volumes.encryption: {en: "BitLocker at {whom}", ja: "{whom}の BitLocker"}
 setting.second_copy.back_to: {en: "the required recovery points of {whom}", ja: "{whom}に必要な回復ポイント"}
 setting.disaster.loss: &site-link {en: "a site link interval of 15 minutes for {whom}", ja: "{whom}のサイト間の複製間隔 (15 分)"}
 setting.tolerated.loss: *site-link
+setting.adapters_speed: &faster-ports {en: "the faster ports at {whom}", ja: "{whom}の増速後のポート"}
+setting.s2d.network: *faster-ports
 setting.replication_encryption: {en: "the encryption of the running replication", ja: "稼働中のレプリケーションの暗号化"}
 presumed.wishes.second_copy: {en: Method, ja: 複製方式}
 presumed.wishes.replica_interval: {en: Interval, ja: 複製間隔}

@@ -201,6 +201,7 @@ note.load-balancer: {en: "{count} load balancers", ja: "ロード バランサ�
 note.load-balancer.one: {en: "Load balancer", ja: "ロード バランサー 1 台"}
 note.load-balancer.azure: {en: "{count} load balancers in Azure", ja: "Azure のロード バランサー {count} 台"}
 note.load-balancer.azure.one: {en: "Load balancer in Azure", ja: "Azure のロード バランサー 1 台"}
+note.azure-controller.azure: {en: "Domain controller in Azure", ja: "Azure 上の DC"}
 note.gpu: {en: "{count} GPUs", ja: "GPU {count} 基"}
 note.gpu.one: {en: "1 GPU", ja: "GPU 1 基"}
 note.storage-switch: {en: "{count} FC switches", ja: "FC スイッチ {count} 台"}
@@ -263,6 +264,8 @@ note.condition.storage: {en: "Condition: suitable storage", ja: "条件: 既設�
 note.condition.witness: {en: "Condition: a witness", ja: "条件: クォーラム監視の構成"}
 note.condition.round-trip: {en: "Condition: a short round trip", ja: "条件: 建物間の往復遅延"}
 note.condition.networks: {en: "Condition: redundant adapters", ja: "条件: NIC の冗長化"}
+note.condition.switch-speed: {en: "Condition: fast switches", ja: "条件: スイッチの速度"}
+note.condition.peak-writes: {en: "Condition: link carries the peak", ja: "条件: ピーク時の帯域幅"}
 note.condition.replication: {en: "Condition: replication is set up", ja: "条件: レプリケーションの構成"}
 note.condition.restore-hosts: {en: "Condition: replacement hosts", ja: "条件: 代替ホストの確保"}
 
@@ -278,9 +281,11 @@ method.host-cluster: {en: "restarts on another host", ja: "別のホストで再
 method.none: {en: "tied to one host", ja: "1 台のホストに固定"}
 method.added: {en: "added DC, AD replication", ja: "追加の DC (AD の複製あり)"}
 method.copy: {en: "a replica is kept here", ja: "レプリカを保持"}
+method.backup: {en: "a backup is kept here", ja: "バックアップを保持"}
 method.third-copy: {en: "3rd replica, not assessed", ja: "第 3 の複製 (評価対象外)"}
 method.copy-damaged: {en: "replica is damaged too", ja: "レプリカも破損"}
 method.copy-lost: {en: "replica not available", ja: "レプリカは利用不可"}
+method.backup-lost: {en: "backup not available", ja: "バックアップは利用不可"}
 method.not-judged: {en: "not assessed for this failure", ja: "この障害では評価対象外"}
 method.various: {en: "differs by system", ja: "システムごとに異なる"}
 method.in-doubt: {en: "may stay down", ja: "停止のおそれ"}

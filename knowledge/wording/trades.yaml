@@ -41,6 +41,8 @@ site-loss.copy-backup: {en: "Keep a copy off site.", ja: "遠隔地にコピー�
 site-loss.copy-backup.note: {en: "With the copy, {whom} can be restored.", ja: "コピーがあれば{whom}を復元できる。"}
 site-loss.copy-backup.note.partly: {en: "To restore {whom}, the backup first has to include all its data.", ja: "{whom}を復元するには、先に全データをバックアップの対象にする必要がある。"}
 site-loss.copy-backup.note.unnamed: {en: "Earlier versions of the data then survive a disaster.", ja: "被災後も、過去の時点のデータを復元できる。"}
+site-loss.place: {en: "It is kept at {sites}.", ja: "保管先は{sites}である。"}
+site-loss.third-place: {en: "It is kept at a third location or in the cloud.", ja: "保管先は第 3 の拠点またはクラウドである。"}
 single-storage: {en: One storage system, ja: ストレージ装置の障害に伴う停止}
 single-disk: {en: One disk, ja: ディスクの故障に伴う停止}
 single-witness: {en: The quorum witness, ja: クォーラム監視の障害に伴う停止}
@@ -67,6 +69,8 @@ all-controllers-inside.small-server: {en: "Add one on a new small server.", ja: 
 all-controllers-inside.small-server.note: {en: "It needs its own Windows Server licence.", ja: "専用の Windows Server ライセンスが必要である。"}
 all-controllers-inside.second-site: {en: "Add one as a VM at the other site.", ja: "別のサイトに仮想マシンとして 1 台追加する。"}
 all-controllers-inside.second-site.note: {en: "It needs no server of its own.", ja: "専用のサーバーは不要である。"}
+all-controllers-inside.azure: {en: "Add one as a VM in Azure.", ja: "Azure に仮想マシンとして 1 台追加する。"}
+all-controllers-inside.azure.note: {en: "A failover to Azure needs it anyway. The site reaches it only over the VPN.", ja: "Azure への切り替えにも必要である。サイトからは VPN 経由でのみ接続できる。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
 all-controllers-inside.owned.note: {en: "No server is ordered for it.", ja: "サーバーの購入は不要である。"}
 exchange-without-dag: {en: Mail servers, ja: メール サーバーの冗長化}
@@ -160,6 +164,7 @@ unstated-database.deny: {en: "The database does not meet the recovery targets.",
 unstated-azure-controller: {en: Domain controller for Azure, ja: Azure 用のドメイン コントローラー}
 unstated-azure-controller.fact: {en: a domain controller keeps running and Azure can reach it, ja: 被災後も稼働し、Azure から接続できる}
 unstated-azure-controller.deny: {en: "Azure can reach none.", ja: "Azure から接続できるものはない。"}
+unstated-azure-controller.add: {en: "Add a domain controller in Azure, with a site-to-site VPN.", ja: "Azure にドメイン コントローラーを追加し、サイト間 VPN で接続する。"}
 unstated-dhcp: {en: "DHCP for surviving sites", ja: "残るサイトの DHCP"}
 unstated-dhcp.fact: {en: "clients outside Azure have another DHCP server", ja: "Azure 以外のクライアント用に別の DHCP サーバーがある"}
 unstated-dhcp.deny: {en: "They have no other DHCP server.", ja: "ほかに DHCP サーバーはない。"}
@@ -190,3 +195,10 @@ unstated-outside-data.deny: {en: "Its present storage does not stay.", ja: "現�
 unstated-settings: {en: "Existing settings", ja: "既設環境の設定"}
 unstated-settings.fact: {en: the required settings are switched on, ja: 必要な設定が有効になっている}
 unstated-settings.deny: {en: "They are not switched on.", ja: "有効になっていない。"}
+unstated-switch-speed: {en: "Switches for the faster ports", ja: "増速するポート用のスイッチ"}
+unstated-switch-speed.fact: {en: the existing switches carry this speed, ja: 既設のスイッチがこの速度に対応している}
+unstated-switch-speed.add: {en: "Order switches of that speed.", ja: "同じ速度のスイッチを調達する。"}
+unstated-switch-speed.add.note: {en: "Faster adapters gain nothing on slower switches.", ja: "スイッチが低速のままでは、NIC を増速しても効果がない。"}
+unstated-peak-writes: {en: "Bandwidth for synchronous replication", ja: "同期レプリケーションの帯域幅"}
+unstated-peak-writes.fact: {en: the WAN link carries the peak writes, ja: 回線がピーク時の書き込みを転送できる}
+unstated-peak-writes.deny: {en: "It is too slow for them.", ja: "帯域幅が足りない。"}

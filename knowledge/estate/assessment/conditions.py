@@ -20,6 +20,9 @@ from knowledge.estate.blueprint.model import (
 from knowledge.estate.blueprint.parts import AZURE, Ownership, Part
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.statements import Statement
+from knowledge.estate.capacity.replication import link_must_be_ordered, replications_between_sites
+from knowledge.estate.capacity.synchronous_writes import PEAK_WRITES, synchronous_workloads_by_route
+from knowledge.estate.planning.azure_controller import has_partner_in_azure
 from knowledge.estate.planning.dependencies import may_run_windows_server
 from knowledge.estate.planning.offsite import must_survive_only_host
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
@@ -110,6 +113,8 @@ def conditions_on_unstated_facts(
         *_conditions_on_unsized_storage(blueprint, skipped_checks),
         *conditions_on_outside_data(blueprint),
         *_conditions_on_running_settings(blueprint),
+        *_conditions_on_switch_speed(blueprint),
+        *_conditions_on_peak_writes(blueprint),
     )
 
 
@@ -140,7 +145,7 @@ def _conditions_on_unlisted_controllers(blueprint: Blueprint) -> Iterator[Condit
     """Yield the conditions of the workloads whose domain has no controller in the design."""
     outside = [site.name for site in blueprint.sites.values() if site.outside_controller]
     for name, workload in sorted(blueprint.workloads.items()):
-        if blueprint.directories[workload.site] or not may_run_windows_server(workload):
+        if blueprint.directory_of(workload) or not may_run_windows_server(workload):
             continue
         if workload.product == "exchange":  # it uses no controller of another site
             running = workload.machines_in_roles(Role.MEMBER, Role.STANDBY)
@@ -192,7 +197,16 @@ def _conditions_on_controllers_at_sites(sites: Iterable[str], workload: str) -> 
 
 
 def _conditions_on_partners_of_azure_controllers(blueprint: Blueprint) -> Iterator[Condition]:
-    """Yield a condition for each domain controller that would start in Azure without a partner.
+    """Yield a condition for each domain controller that would start in Azure without a partner."""
+    for controller in controllers_needing_partner_in_azure(blueprint):
+        if not has_partner_in_azure(blueprint, controller.name):
+            yield Condition(
+                Proviso.AZURE_CONTROLLER, sites=(controller.site,), workloads=(controller.name,)
+            )
+
+
+def controllers_needing_partner_in_azure(blueprint: Blueprint) -> Iterator[Workload]:
+    """Yield the controllers that fail over to Azure, where no site of theirs can be reached.
 
     With several controllers, Microsoft requires a running one besides the replica of Site Recovery.
     """
@@ -210,14 +224,15 @@ def _conditions_on_partners_of_azure_controllers(blueprint: Blueprint) -> Iterat
     }
     for own in sorted(in_azure, key=lambda own: own.name):
         if own.product == CONTROLLER and own.site in required and _loses_partners(blueprint, own):
-            yield Condition(Proviso.AZURE_CONTROLLER, sites=(own.site,), workloads=(own.name,))
+            yield own
 
 
 def _loses_partners(blueprint: Blueprint, controller: Workload) -> bool:
     """Return whether a controller has partners, but none at another site that Azure reaches."""
     home = controller.site
     sites = [
-        blueprint.clusters[vm.cluster].site for vm in blueprint.controllers_of_site_domain(home)
+        blueprint.clusters[vm.cluster].site
+        for vm in blueprint.controllers_of_site_domain(home, controller.name)
     ]
     sites += (
         name
@@ -303,6 +318,29 @@ def _conditions_on_running_settings(blueprint: Blueprint) -> Iterator[Condition]
     for requirement in blueprint.statements.requirements:
         for site in sites_presumed_to_meet(blueprint, requirement):
             yield Condition(Proviso.SETTINGS, sites=(site,), settings=(requirement,))
+
+
+def _conditions_on_switch_speed(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each site whose ports become faster. New switches make it advice."""
+    for site, terms in blueprint.terms.sites.items():
+        if terms.faster_ports:
+            yield Condition(
+                Proviso.SWITCH_SPEED,
+                sites=(site,),
+                settings=terms.faster_ports,
+                is_advice="switches" not in terms.owned,
+            )
+
+
+def _conditions_on_peak_writes(blueprint: Blueprint) -> Iterator[Condition]:
+    """Yield a condition for each site whose writes wait for a slower link than we would order."""
+    waiting = synchronous_workloads_by_route(blueprint)
+    for link in replications_between_sites(blueprint) if waiting else ():
+        workloads = waiting.get((link.source, link.target), ())
+        mbps = link.line or (link.sold_mbps if link_must_be_ordered(blueprint, link) else 0)
+        if workloads and mbps and link.least_write_mbps <= mbps < figure(PEAK_WRITES, "least_mbps"):
+            names = tuple(workload.name for workload in workloads)
+            yield Condition(Proviso.PEAK_WRITES, sites=(link.source,), workloads=names)
 
 
 def conditions_on_outside_data(blueprint: Blueprint) -> Iterator[Condition]:

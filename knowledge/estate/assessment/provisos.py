@@ -36,6 +36,8 @@ class Proviso(StrEnum):
     SETTINGS = "settings"
     DHCP = "dhcp"
     AZURE_CONTROLLER = "azure-controller"
+    SWITCH_SPEED = "switch-speed"
+    PEAK_WRITES = "peak-writes"
 
 
 _OF_MIRRORS = (Proviso.SECOND_ARRAY, Proviso.MIRROR)
