@@ -7,12 +7,10 @@ from math import ceil, inf
 
 from facts.products import CONTROLLER
 from facts.question_bank import by_id
-from facts.releases import is_release, release_sort_key
 from knowledge.decisions import RESTARTING
 from knowledge.estate.assessment.causes import (
     LACK_OF_PROVIDER,
     LACK_OF_ROOM,
-    PLATFORM_STOPS,
     Cause,
     Mechanism,
 )
@@ -27,7 +25,6 @@ from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL, NEW_STORE,
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     Blueprint,
-    Cluster,
     Event,
     Role,
     Workload,
@@ -38,13 +35,13 @@ from knowledge.estate.planning.guest_groups import is_group_on_linux
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, HOUR_S, THROUGHPUT
 from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
-from knowledge.guidance import guidance
 from knowledge.search.candidate_backups import (
     backup_changes,
     change_to_faster_ports,
     changes_for_restore_to_new_host,
 )
 from knowledge.search.candidate_capacity import changes_for_missed_capacity
+from knowledge.search.candidate_platforms import changes_to_host_platform
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
     larger_figure_or_plan,
@@ -56,7 +53,6 @@ from knowledge.search.changes import Point
 from knowledge.search.declared_cures import changes_declared_for_denials
 from knowledge.search.host_sizing.larger_hosts import changes_for_oversized_vms
 from knowledge.search.trials import MISSED
-from knowledge.search.what_if.cluster_blockers import changes_unblocking_cluster
 from knowledge.tables.log_backups import longest_shipping_minutes, ships_logs, shortest_log_minutes
 from knowledge.tables.recovery_classes import RESILIENCY_PERIOD, SHORT_PERIOD
 
@@ -112,7 +108,7 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
     elif row.event is Event.ISOLATION:
         yield from _changes_for_isolated_site(blueprint, row)
     elif row.reason == Cause.SPARE_NEEDS_CLUSTER:
-        yield from _changes_to_host_platform(blueprint, blueprint.clusters[row.cluster], row)
+        yield from changes_to_host_platform(blueprint, blueprint.clusters[row.cluster], row)
     elif row.reason == Cause.VENDOR_MAJORITY_LOST:
         cluster, hosts = blueprint.clusters[row.cluster], int(dict(row.values)["needed"])
         yield site_change(cluster, "host_count", hosts + (hosts % 2 if cluster.stretched else 0))
@@ -170,7 +166,7 @@ def _changes_for_missed_recovery(assessment: Assessment, row: Row) -> Iterator[C
     if not is_shortage(row):
         if _restart_waits_for_isolated_host(workload, row):
             yield site_change(cluster, RESILIENCY_PERIOD, SHORT_PERIOD)
-        yield from _changes_to_host_platform(blueprint, cluster, row)
+        yield from changes_to_host_platform(blueprint, cluster, row)
         yield from _changes_to_workload_protection(blueprint, workload, row)
         yield _changes_if_several_holders_exceed_rpo(blueprint, row)
 
@@ -283,59 +279,6 @@ def _changes_for_copy_at_site(workload: str, site: str) -> Changes:
     return workload_change(workload, "survive.site", "yes") | workload_change(
         workload, "second_copy.site", site
     )
-
-
-def _changes_to_host_platform(
-    blueprint: Blueprint, cluster: Cluster, row: Row
-) -> Iterator[Changes]:
-    """Yield the changes of witness, hosts and storage that may keep the platform running.
-
-    For standalone hosts, these include the changes that make a cluster of them.
-    """
-    causes = {step.cause for step in row.chain}
-    if Cause.CLUSTER_STOPS in causes:
-        if cluster.existing and cluster.witness is None:
-            on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
-            if not on_disk and blueprint.sites[cluster.site].reaches_azure:
-                yield site_change(cluster, "wishes.witness", "cloud")
-            yield site_change(cluster, "wishes.witness", "disk" if on_disk else "file-share")
-        any_witness = site_change(cluster, "wishes.witness", "none")
-        yield site_change(cluster, "witness.share", "outside") | any_witness
-        if cluster.stretched:  # there may be no third location for a share
-            yield site_change(cluster, "witness.azure", "yes") | any_witness
-    if causes & PLATFORM_STOPS or (Cause.QUORUM_IS_LOST in causes and row.event is Event.HOST):
-        yield site_change(cluster, "host_count", (cluster.hosts or 0) + 1)
-    yield from _changes_for_resilient_storage(cluster, row)
-    if not cluster.clustered and row.event is not Event.SITE:
-        hosts = site_change(cluster, "host_count", max(2, cluster.hosts or 0))
-        hosts |= site_change(cluster, "wishes.platform", "none")
-        if unblocking := changes_unblocking_cluster(blueprint, cluster):
-            hosts |= unblocking
-            yield hosts  # the site may have shared storage already
-        yield site_change(cluster, "shared_storage.iscsi", "yes") | hosts
-        pool = site_change(cluster, "shared_storage.s2d", "yes")
-        pool |= site_change(cluster, "host_edition", "datacenter")
-        first = str(guidance()["s2d-from-2016"].values["from_release"])
-        if is_release(cluster.host.release) and release_sort_key(
-            cluster.host.release
-        ) < release_sort_key(first):
-            pool |= site_change(cluster, "host_release", first)
-        yield pool | hosts
-
-
-def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Changes]:
-    """Yield the changes that let the storage survive the loss of a host or a building."""
-    causes = {step.cause for step in row.chain}
-    if Cause.STORAGE_STOPS in causes and cluster.storage.is_virtual_san:
-        yield site_change(cluster, "virtual_san.arbiter", "outside")
-    elif Cause.STORAGE_STOPS in causes:
-        yield site_change(cluster, "places.replication", "array")
-    if row.event is Event.SITE and cluster.storage.array_failover_needs_operator:
-        yield site_change(cluster, "places.arbiter", "third-place")
-    if row.event is Event.SITE and cluster.storage.is_replicated_asynchronously:
-        synchronous = site_change(cluster, "places.replication", cluster.storage.replication_method)
-        yield synchronous
-        yield synchronous | site_change(cluster, "places.round_trip", "up-to-5")
 
 
 def _changes_to_workload_protection(
