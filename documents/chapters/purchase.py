@@ -13,7 +13,10 @@ from facts.files.disk_space import terabytes_if_round_figure
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, unit_price_for_code
 from knowledge.briefing.lifecycles import sites_by_upgrade_without_licences
-from knowledge.briefing.subjects.premises import sql_cores_to_order_with_assurance
+from knowledge.briefing.subjects.premises import (
+    sql_cores_to_order_with_assurance,
+    sql_upgrades_that_assurance_would_cover,
+)
 from knowledge.briefing.subjects.unordered_backup import unordered_backup_parts
 from knowledge.estate.assessment.backup_notes import backup_notes
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
@@ -87,6 +90,9 @@ def purchase_summary_paragraph(context: Context) -> str:
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
     texts += (_provisional_host_count_caveat(context), _saving_by_assurance_sentence(context))
+    if upgraded := sql_upgrades_that_assurance_would_cover(context.blueprint):
+        whom = context.display_names(upgraded)
+        texts.append(context.text("front_page.buy.sql-upgrade", whom=whom))
     # One typical figure may have been typed, but not where a whole row was left as it came.
     if context.blueprint.terms.workloads_with_only_default_sizes:
         typical = context.blueprint.terms.typical_sizes.keys() & context.blueprint.workloads.keys()

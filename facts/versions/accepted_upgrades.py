@@ -1,6 +1,7 @@
-"""The faster links that an earlier release ordered, once signed.
+"""Upgrades that stay as an earlier release ordered them, once signed.
 
 Releases 1.6 and 1.7 ordered a faster link without storing its speed; only the signature shows it.
+Up to 1.9, an upgrade of SQL Server got no licences unless Software Assurance was denied.
 """
 
 from __future__ import annotations
@@ -8,13 +9,20 @@ from __future__ import annotations
 from dataclasses import replace
 
 from facts.design import Design
+from facts.planned.values import planned_values_by_question
 from facts.sections.own_words import ACCEPTED, topic_of_id
 from facts.sections.prices import Kind
 from facts.sections.signatures import Signature
 from facts.versions.earlier_defaults import quantity_in_earlier_order, was_signed_before_1_8
-from facts.versions.signed_versions import design_stored_in_signature, site_as_last_signed
+from facts.versions.signed_versions import (
+    design_stored_in_signature,
+    signed_entities_by_present_name,
+    site_as_last_signed,
+)
 
-_SPEED = "replica_mbps"
+_SPEED, _RELEASE = "replica_mbps", "product_release"
+LICENSED_UPGRADE = "licensed-upgrade"
+"""In a signed order, this word and a workload's name say that its upgrade has new licences."""
 
 
 def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
@@ -38,10 +46,35 @@ def has_accepted_upgrade(design: Design, site: str, other: str) -> bool:
     return is_same and (was_too_slow or (was_raised_for_backup and was_signed_before_1_8(design)))
 
 
+def sql_upgrades_signed_without_licences(design: Design) -> set[str]:
+    """Return the SQL Servers whose planned release was signed on presumed Software Assurance."""
+    planned = {
+        workload.name: release
+        for workload in design.workloads
+        if workload.answers.get("product") == "sql-server"
+        if (release := planned_values_by_question(workload).get(_RELEASE))
+    }
+    signed = design_stored_in_signature(design.signed[-1]) if planned and design.signed else None
+    if signed is None or any(
+        version.answers.get("software_assurance.sql") in ("yes", "no")
+        for version in (signed, design)
+    ):
+        return set()
+    ordered = dict(design.signed[-1].ordered)
+    return {
+        name
+        for name, was in signed_entities_by_present_name(signed.workloads, design.workloads).items()
+        if name in planned and planned_values_by_question(was).get(_RELEASE) == planned[name]
+        if signed.site(str(was.answers["site"])).answers.get("existing.sql_licences") != "yes"
+        if f"{LICENSED_UPGRADE} {was.name}" not in ordered
+    }
+
+
 def with_accepted_upgrades(design: Design, signatures: tuple[Signature, ...]) -> Design:
     """Return a design that is judged apart from its signatures, with those its order needs."""
     signed = replace(design, signed=signatures)
-    return signed if was_signed_before_1_8(signed) else design
+    are_needed = was_signed_before_1_8(signed) or sql_upgrades_signed_without_licences(signed)
+    return signed if are_needed else design
 
 
 def _has_fix_accepted_in_1_6(design: Design) -> bool:

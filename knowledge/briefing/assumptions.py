@@ -449,8 +449,6 @@ def _ordered_licence_assumptions(advice: Advice) -> Iterator[_Found]:
         if f"{product}_licences" in terms.for_site(item.site).assumed_new:
             yield Affects.LICENCES, Default(f"existing.{product}_licences", "no"), "site", item.site
     is_open = _is_sql_assurance_open(advice)
-    if is_open and any(sql.outgrows_licences for sql in terms.sql.values()):
-        yield Affects.LICENCES, Default("software_assurance.sql", "yes"), "design", ""
     for site in premises.sites_using_existing_sql_licences(blueprint_of(advice)) if is_open else ():
         yield Affects.LICENCES, Premise.EXISTING_ASSURANCE, "site", site
     editions = {item.of for item in ordered if item.kind is Kind.SQL_LICENCE}

@@ -58,6 +58,7 @@ buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb
 buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}
 buy.items: {en: "{what}.", ja: "{what}。"}
 buy.upgrade: {en: "Licences for the upgrade of {sites} to {release} are not included; without Software Assurance they must be bought.", ja: "{sites}を{release}に移行するためのライセンスは含まないため、ソフトウェア アシュアランスがなければ別途購入が必要である。"}
+buy.sql-upgrade: {en: "The upgrade of {whom} needs no new SQL Server licences if the existing ones have Software Assurance; check this before ordering.", ja: "保有する SQL Server のライセンスがソフトウェア アシュアランス付きであれば、{whom}のアップグレード用のライセンスは不要である。発注前に契約を確認する。"}
 buy.without: {en: "Not in the order: {what}.", ja: "{what}は、調達品に含まない。"}
 buy.without.software: {en: "backup software", ja: "バックアップ ソフトウェア"}
 buy.without.repository: {en: "an on-site backup repository", ja: "サイト内のバックアップ保存先"}

@@ -18,6 +18,7 @@ from knowledge.estate.licensing.sql import (
     cheapest_licensing,
     paid_instances_by_cluster,
     sql_licences_to_order,
+    sql_upgrades_licensed_in_doubt,
 )
 
 _NLB = "guest-nlb"
@@ -82,6 +83,17 @@ def sql_cores_to_order_with_assurance(blueprint: Blueprint) -> Mapping[str, int]
     fewer, present = _sql_cores_needed(assured), _sql_cores_needed(blueprint)
     saves = sum(fewer.ordered.values()) < sum(present.ordered.values())
     return fewer.ordered if saves and fewer.is_counted and present.is_counted else {}
+
+
+def sql_upgrades_that_assurance_would_cover(blueprint: Blueprint) -> list[str]:
+    """Return the upgrades in operation that get new licences because Software Assurance is open."""
+    paid = {
+        instance.machine.workload
+        for cluster, instances in paid_instances_by_cluster(blueprint).items()
+        if blueprint.clusters[cluster].existing
+        for instance in instances
+    }
+    return [name for name in sql_upgrades_licensed_in_doubt(blueprint) if name in paid]
 
 
 def are_licensed_by_host(blueprint: Blueprint, workloads: Iterable[str]) -> bool:

@@ -49,7 +49,7 @@ class SqlTerms:
     dependant_needs_enterprise: bool = False
     """Whether its availability group serves a product that refuses a basic group."""
     outgrows_licences: bool = False
-    """Whether a later release is planned, and nobody has stated that its licences exist."""
+    """Whether a later release is planned without its licences or Software Assurance specified."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -276,16 +276,23 @@ def sql_licences_to_order(
     upgraded = [
         own for own in instances if blueprint.terms.sql[own.machine.workload].outgrows_licences
     ]
-    if upgraded and not assurance:  # no licence of an earlier release counts for these
+    if upgraded:  # no licence of an earlier release counts for these
         added = [
             own
             for own in instances
             if own.machine.origin is Origin.PROPOSED and own not in upgraded
         ]
         cores |= Counter(
-            cheapest_licensing(blueprint, cluster, upgraded + added, assurance=False).cores
+            cheapest_licensing(blueprint, cluster, upgraded + added, assurance=assurance).cores
         )
     return Licensing(needed.by_host, cores, needed.at_least)
+
+
+def sql_upgrades_licensed_in_doubt(blueprint: Blueprint) -> list[str]:
+    """Return the upgraded SQL Servers for which it is open whether their licences are enough."""
+    terms = blueprint.terms
+    upgraded = (name for name, sql in terms.sql.items() if sql.outgrows_licences)
+    return sorted(upgraded) if terms.sql_assurance else []
 
 
 def _with_edition_before_planned_change(blueprint: Blueprint, instance: Instance) -> Instance:

@@ -13,6 +13,7 @@ from facts.kinds.storage_kinds import StorageTrait, storage_kind_ids_with_trait
 from facts.planned.values import planned_values_by_question
 from facts.question_bank import NOT_STATED, UNKNOWN
 from facts.releases import release_sort_key, releases_allowed_by_answer
+from facts.versions.accepted_upgrades import sql_upgrades_signed_without_licences
 from knowledge.advice import Advice
 from knowledge.decisions import RESTARTING
 from knowledge.estate.blueprint.backup import OWNED
@@ -40,10 +41,12 @@ def with_purchase_terms_and_host_editions(blueprint: Blueprint, advice: Advice) 
     production = workloads_serving_production(advice.design, blueprint.dependencies)
     full_groups = set(groups_whose_dependants_need_enterprise(blueprint))
     assured = answers.design["software_assurance.windows"].value == "yes"
+    sql_assurance = answers.design["software_assurance.sql"].value
+    signed_upgrades = sql_upgrades_signed_without_licences(advice.design)
     terms = PurchaseTerms(
         host_models=str(advice.design.answers.get(host_catalogue.QUESTION, "")),
         windows_assurance=assured,
-        sql_assurance=answers.design["software_assurance.sql"].value != "no",
+        sql_assurance=sql_assurance != "no",
         sites={
             name: _site_purchase_terms(
                 answers.sites[name],
@@ -60,6 +63,8 @@ def with_purchase_terms_and_host_editions(blueprint: Blueprint, advice: Advice) 
                 unknown_environment=_unknown_environment_answers(answers, name),
                 dependant_needs_enterprise=name in full_groups,
                 outgrows_licences=_is_later_release_planned(blueprint, name)
+                and sql_assurance != "yes"
+                and name not in signed_upgrades
                 and answers.sites[workload.site]["existing.sql_licences"].value != "yes",
             )
             for name, workload in blueprint.workloads.items()
@@ -202,7 +207,7 @@ def _without_outgrown_licences(
         )
         if len(kept) < len(clusters):
             own = replace(own, owned=own.owned - {"windows_licences"}, licensed_clusters=kept)
-    if "sql_licences" in presumed and not terms.sql_assurance:
+    if "sql_licences" in presumed:
         servers = {vm.workload for vm in blueprint.machines_at(site)}.intersection(terms.sql)
         if servers and all(terms.sql[name].outgrows_licences for name in servers):
             own = replace(own, owned=own.owned - {"sql_licences"})

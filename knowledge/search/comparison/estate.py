@@ -9,11 +9,13 @@ from dataclasses import dataclass
 
 from facts.sections import machines
 from facts.sections.prices import Kind
+from facts.versions.accepted_upgrades import LICENSED_UPGRADE
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status, Values
 from knowledge.estate.assessment.ordering.item import FLASH, Item
 from knowledge.estate.blueprint.model import Blueprint, Event, Machine
+from knowledge.estate.licensing.sql import sql_upgrades_licensed_in_doubt
 from knowledge.estate.planning.build import blueprint_of
 
 Key = tuple[str, str, Hashable]
@@ -147,6 +149,8 @@ def order_list_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:
         counts[f"{item.kind}/{item.of}/{item.model} {item.site}"] += item.count
     yield "format", "1"
     yield from ((key, str(count)) for key, count in counts.items())
+    for name in sql_upgrades_licensed_in_doubt(blueprint_of(advice)):
+        yield f"{LICENSED_UPGRADE} {name}", "yes"
 
 
 def parse_signed_item(key: str, count: str) -> Item | None:
