@@ -13,6 +13,7 @@ from facts.files.disk_space import terabytes_if_round_figure
 from facts.question_bank import NO_LIMIT
 from facts.sections.prices import Kind, unit_price_for_code
 from knowledge.briefing.lifecycles import sites_by_upgrade_without_licences
+from knowledge.briefing.subjects.multiplied_hosts import sites_with_multiplied_hosts
 from knowledge.briefing.subjects.premises import (
     sql_cores_to_order_with_assurance,
     sql_upgrades_that_assurance_would_cover,
@@ -89,6 +90,10 @@ def purchase_summary_paragraph(context: Context) -> str:
     is_unsized = not any(vm.size.memory for own in context.workloads for vm in own.machines)
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
+    texts += (
+        context.text("front_page.buy.multiplied", site=escape(site), hosts=hosts, fewer=for_sum)
+        for site, hosts, for_sum in sites_with_multiplied_hosts(context.advice)
+    )
     texts += (_provisional_host_count_caveat(context), _saving_by_assurance_sentence(context))
     if upgraded := sql_upgrades_that_assurance_would_cover(context.blueprint):
         whom = context.display_names(upgraded)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from math import ceil
 
@@ -10,6 +10,8 @@ from facts.files.disk_space import GB_IN_TB, decimal_terabytes_to_whole_gb
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Cluster
+from knowledge.estate.capacity.configurations import memory_to_install
+from knowledge.estate.capacity.placement_limit import most_hosts_for_placement
 from knowledge.estate.capacity.replication import next_sold_mbps, speed_to_order
 from knowledge.estate.planning.offsite import BANDWIDTH
 from knowledge.search.change_builders import (
@@ -53,7 +55,7 @@ def changes_for_missed_capacity(
 def _changes_for_missed_memory(
     blueprint: Blueprint, cluster: Cluster, row: Row
 ) -> Iterator[Changes]:
-    """Yield larger hosts, then more hosts."""
+    """Yield larger hosts, then more hosts unless that takes too many."""
     values = dict(row.values)
     if (per_host := int(values["per_host"])) > (cluster.host.memory_gb or 0):
         # The room that a restart needs on each host is free memory already, so it gets no margin.
@@ -62,8 +64,39 @@ def _changes_for_missed_memory(
         for point, value in changes_for_oversized_vms(blueprint, cluster).items():
             larger[point] = larger_figure_or_plan(value, larger.get(point, value))
         yield larger
-    more = int(values.get("more_hosts", 1)) * (1 + cluster.stretched)
-    yield site_change(cluster, "host_count", (cluster.hosts or 0) + more)
+    if not _takes_too_many_hosts(blueprint, cluster, row):
+        yield site_change(cluster, "host_count", _hosts_for_any_placement(cluster, row))
+
+
+def changes_adding_too_many_hosts(blueprint: Blueprint, rows: Iterable[Row]) -> Changes:
+    """Return the hosts that releases up to 1.9 offered for a lack of memory, and we do not."""
+    changes: Changes = {}
+    for row in rows:
+        if row.measure is Measure.MEMORY and "per_host" in dict(row.values):
+            cluster = blueprint.clusters[row.cluster]
+            if _takes_too_many_hosts(blueprint, cluster, row):
+                hosts = _hosts_for_any_placement(cluster, row)
+                for point, value in site_change(cluster, "host_count", hosts).items():
+                    changes[point] = larger_figure_or_plan(value, changes.get(point, value))
+    return changes
+
+
+def _hosts_for_any_placement(cluster: Cluster, row: Row) -> int:
+    more = int(dict(row.values).get("more_hosts", 1))
+    return (cluster.hosts or 0) + more * (1 + cluster.stretched)
+
+
+def _takes_too_many_hosts(blueprint: Blueprint, cluster: Cluster, row: Row) -> bool:
+    """Tell whether placement adds more hosts than we advise, and more memory can be had instead."""
+    values, host_gb = dict(row.values), cluster.vm_memory_gb_per_host
+    if not host_gb or int(values["per_host"]) <= (cluster.host.memory_gb or 0):
+        return False
+    lacking = max(0, ceil((row.required or 0) / host_gb) - int(values["left"]))
+    most = most_hosts_for_placement((cluster.hosts or 0) + lacking * (1 + cluster.stretched))
+    is_sold = SoldSizes(blueprint, cluster).offers_memory(
+        memory_to_install(int(values["per_host"]))
+    )
+    return is_sold and _hosts_for_any_placement(cluster, row) > most
 
 
 def _changes_for_more_space(

@@ -53,6 +53,7 @@ available: {en: "{what} available", ja: "使用可能量は{what}"}
 buy: {en: To buy, ja: 調達品}
 buy.without-assurance: {en: "Without Software Assurance or a subscription, SQL Server is licensed for every host that may run it, from 2022 as Enterprise whichever edition is installed. With either, {cores} would suffice; ask for both quotations.", ja: "ソフトウェア アシュアランスもサブスクリプションもないため、SQL Server は稼働しうる全ホスト分のライセンスが必要である (2022 以降は、導入するエディションによらず Enterprise)。いずれかがあれば{cores}で足りるため、両方の見積もりを比較する。"}
 buy.typical: {en: "For {whom}, the sizes marked in the appendix are typical values; confirm them before ordering.", ja: "{whom}のサイズのうち、付録で「目安」とした値は一般的な値である。発注前に実際の値を確認する。"}
+buy.multiplied: {en: "{site} gets {hosts} hosts where {fewer} would carry the total load, because a large VM needs room on a single host. Ask the supplier for hosts with more memory.", ja: "{site}の負荷の合計はホスト{fewer}台に収まるが、大きな仮想マシンには 1 台のホスト上にまとまった空きが必要なため、{hosts}台としている。メモリのより大きい機種がないか、調達先に確認する。"}
 buy.units: {en: "The storage was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.at: {en: "The storage at {site} was specified as {gb} GB, which is {tb} TB as drive makers count.", ja: "{site}について指定されたストレージ容量 {gb} GB は、ドライブの表記 (10 進) では {tb} TB に相当する。"}
 buy.units.owned: {en: "{site} keeps its existing storage of {gb} GB ({tb} TB as drive makers count).", ja: "{site}では、既設のストレージ ({gb} GB、ドライブの表記では {tb} TB) を使用する。"}

@@ -251,20 +251,26 @@ class Demand:
             and self.processors <= left * figure("processors-by-host-release", "in_use")
         )
 
-    def memory_fits(self, hosts: int, memory_gb: int, *, reserve: bool) -> bool:
-        """Tell whether the VMs fit into the memory of the hosts.
-
-        VMs that restart after a failure must fit in any order. All others must fit if placed well.
-        """
+    def _total_memory_fits(self, hosts: int, memory_gb: int, *, reserve: bool) -> bool:
         memory_gb = self.terms.cluster.storage.vm_memory_gb_after_virtual_san(memory_gb)
         cases = (
             (self.running_mb, self.hosts_left_after_failure(hosts)),
             (self.memory_mb, self.hosts_left_after_takeover(hosts)),
         )
-        if reserve and any(
-            self.amount_with_reserve(ceil(mb / MB)) > n * memory_gb for mb, n in cases
-        ):
+        needs = ((ceil(mb / MB), left) for mb, left in cases)
+        return all(
+            (self.amount_with_reserve(gb) if reserve else gb) <= left * memory_gb
+            for gb, left in needs
+        )
+
+    def memory_fits(self, hosts: int, memory_gb: int, *, reserve: bool) -> bool:
+        """Tell whether the VMs fit into the memory of the hosts.
+
+        VMs that restart after a failure must fit in any order. All others must fit if placed well.
+        """
+        if not self._total_memory_fits(hosts, memory_gb, reserve=reserve):
             return False
+        memory_gb = self.terms.cluster.storage.vm_memory_gb_after_virtual_san(memory_gb)
         if (hosts, memory_gb) not in self._fits:
             self._fits[hosts, memory_gb] = self._machines_fit_after_host_failure(
                 hosts, memory_gb * MB
@@ -273,14 +279,12 @@ class Demand:
 
     def _machines_fit_after_host_failure(self, hosts: int, host_mb: int) -> bool:
         running = self.running
-        cases = [(running, self.running_mb, self.hosts_left_after_failure(hosts))]
+        cases = [(running, self.hosts_left_after_failure(hosts))]
         if len(self.machines) > len(running):
-            cases.append((self.machines, self.memory_mb, self.hosts_left_after_takeover(hosts)))
-        if any(total > left * host_mb for _, total, left in cases):
-            return False
+            cases.append((self.machines, self.hosts_left_after_takeover(hosts)))
         # No number of hosts restarts an oversized VM. Trying would take a host for every VM.
         can_restart = not any(load.is_oversized for load in self.loads)
-        for machines, _, left in cases:
+        for machines, left in cases:
             if self.terms.cluster.clustered and left < hosts and can_restart:
                 if packing.host_capacity_needed_for_any_placement(machines, left) > host_mb:
                     return False
@@ -304,6 +308,12 @@ class Demand:
 
     def fits_on_hosts(self, hosts: int, host: Configuration, *, reserve: bool) -> bool:
         """Tell whether this many hosts of a configuration suffice, with or without reserve."""
+        return self.sums_fit_on_hosts(hosts, host, reserve=reserve) and self.memory_fits(
+            hosts, host.memory_gb, reserve=reserve
+        )
+
+    def sums_fit_on_hosts(self, hosts: int, host: Configuration, *, reserve: bool) -> bool:
+        """Tell whether the hosts would suffice if no VM had to find room on a single one."""
         return (
             self.cores_needed_per_host(hosts, reserve=reserve) <= host.cores
             and self.is_within_published_limits(hosts)
@@ -311,5 +321,5 @@ class Demand:
                 not self.pool_bytes_needed
                 or self.smallest_sufficient_drives(hosts, host, reserve=reserve) is not None
             )
-            and self.memory_fits(hosts, host.memory_gb, reserve=reserve)
+            and self._total_memory_fits(hosts, host.memory_gb, reserve=reserve)
         )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from heapq import heapify, heappop, heappush
 from itertools import chain
 from math import ceil, prod
@@ -27,6 +27,7 @@ from knowledge.estate.capacity.guest_votes import (
     hosts_needed_for_vendor_majority,
     worst_votes_after_host_or_location_loss,
 )
+from knowledge.estate.capacity.placement_limit import most_hosts_for_placement
 from knowledge.estate.capacity.votes import YES
 from knowledge.guidance import figure
 from knowledge.search.host_sizing.demand import MB, Demand, Load, Terms, load_of_batch
@@ -149,7 +150,9 @@ class GroupSearch:
         """Return the sizing with the fewest clusters, then the lowest cost, among these hosts.
 
         Each host model starts at the count that the total load allows. The most promising candidate
-        is verified first.
+        is verified first. A model on which placement takes too many hosts gives way to a larger
+        one. If its memory is specified, the hosts for the sum are returned, so that the assessment
+        asks for more memory. Only where there is no larger memory are the hosts added.
         """
         step, counts = self.terms.host_count_step, self._counts
         queue = []
@@ -158,14 +161,32 @@ class GroupSearch:
                 queue.append(self._queue_entry(count, index, host))
         heapify(queue)
         nearest = queue[0].host_count if queue else counts[0]
+        counts_for_sum: dict[int, int] = {}
+        short: Sized | None = None
         while queue and len(self._demands) < MAX_LAYOUTS:
             *_, count, index = heappop(queue)
-            layout = self.layout_for_host_count(count)
-            if min(layout) >= self.fewest and self._can_carry_load(layout, hosts[index]):
-                return self._sizing_with_host(layout, hosts[index])
+            layout, host = self.layout_for_host_count(count), hosts[index]
+            for_sum = counts_for_sum.get(index, count)
+            if self._is_too_many(count, for_sum) and self._can_order_more_memory_than(host):
+                short = short or self._sizing_with_host(self.layout_for_host_count(for_sum), host)
+                continue
+            if min(layout) >= self.fewest and self._can_carry_sums(layout, host):
+                if self._can_carry_load(layout, host):
+                    return self._sizing_with_host(layout, host)
+                counts_for_sum[index] = for_sum
             if count + step in counts:
-                heappush(queue, self._queue_entry(count + step, index, hosts[index]))
-        return self._cheapest_sizing_for_layout(self.layout_for_host_count(nearest), hosts)
+                heappush(queue, self._queue_entry(count + step, index, host))
+        return short or self._cheapest_sizing_for_layout(self.layout_for_host_count(nearest), hosts)
+
+    def _is_too_many(self, count: int, for_sum: int) -> bool:
+        """Tell whether placement adds more hosts than we advise. A signed excess may stay."""
+        most = most_hosts_for_placement(for_sum)
+        return count > most >= sum(cluster.hosts for cluster in self.signed)
+
+    def _can_order_more_memory_than(self, host: Configuration) -> bool:
+        wanted = replace(self.terms.wanted, memory_gb=None, installed_gb=None)
+        sold = matching_or_custom_host_configurations(self.terms.catalogue, wanted)
+        return any(other.memory_gb > host.memory_gb for other in sold)
 
     def _cheapest_sizing_for_layout(self, layout: Layout, hosts: Sequence[Configuration]) -> Sized:
         """Size a fixed layout with the cheapest host that suffices, or else the closest host."""
@@ -307,6 +328,10 @@ class GroupSearch:
     def _can_carry_load(self, layout: Layout, host: Configuration, *, reserve: bool = True) -> bool:
         clusters = self._host_count_and_demand_per_cluster(layout)
         return all(demand.fits_on_hosts(n, host, reserve=reserve) for n, demand in clusters)
+
+    def _can_carry_sums(self, layout: Layout, host: Configuration) -> bool:
+        clusters = self._host_count_and_demand_per_cluster(layout)
+        return all(demand.sums_fit_on_hosts(n, host, reserve=True) for n, demand in clusters)
 
     def _shortage_scores_per_resource(
         self, layout: Layout, host: Configuration, *, reserve: bool

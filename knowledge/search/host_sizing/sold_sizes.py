@@ -25,6 +25,12 @@ class SoldSizes:
         sold = self._smallest(least, lambda model: model.memory_gb)
         return sold or ceil(least / _MEMORY_STEP_GB) * _MEMORY_STEP_GB
 
+    def offers_memory(self, installed_gb: int) -> bool:
+        """Tell whether a model that the design may order takes so much memory."""
+        return any(
+            size >= installed_gb for model in self._catalogues[0] for size in model.memory_gb
+        )
+
     def cores(self, least: int) -> int:
         """Return the cores of a host."""
         sold = self._smallest(
