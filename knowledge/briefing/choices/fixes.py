@@ -23,6 +23,8 @@ from knowledge.briefing.choices.ways_out import (
     works_as_it_is,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.candidate_capacity import changes_adding_too_many_hosts
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.cures import (
     cures_copying_controllers,
@@ -52,8 +54,10 @@ def offered_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, .
 def further_fixes(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
     """Yield all fixes that can be found, for ids that earlier releases gave out."""
     groups = row_groups_to_cure(advice, decision)
+    hosts = changes_adding_too_many_hosts(blueprint_of(advice), chain.from_iterable(groups))
     starts = chain(
         looser_limits(decision),
+        _ways_out(advice, decision, [Choice("", changes=(*hosts.items(),))] if hosts else []),
         (
             joined_cures(advice, Remedy(rows, cure), groups)
             for find in (cures_for_row, cures_copying_controllers)
