@@ -12,6 +12,8 @@ SHARES_LOAD = "shares_load"
 TO_CONFIRM = "to-confirm"
 KEPT_APART = (TO_CONFIRM, "yes")
 """The answers with which the VMs of a pair belong on different hosts."""
+PARTNER_HOSTS, DIFFERENT_HOSTS = "partner_hosts", "different"
+"""The answer with which redundant VMs are spread evenly, whatever hosts their list names."""
 SHARING_DEPLOYMENTS = ("farm", "pool")
 
 

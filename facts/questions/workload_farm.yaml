@@ -15,6 +15,20 @@
   help:
     en: "An import asks this about VMs that are named alike except for a number. They are kept on different hosts until the answer is no. They fail over to each other only with a deployment of several servers, or if they are stateless."
     ja: "インベントリに番号だけが異なる仮想マシンがある場合に確認します。「いいえ」と回答するまでは、別々のホストに配置します。障害時のフェールオーバーを見込むのは、導入構成が複数サーバーの場合か、ステートレスの場合に限られます。"
+- id: partner_hosts
+  states: workload
+  kind: word
+  rare: true
+  unknown: false
+  words:
+    as-listed: {en: As in the list of VMs, ja: 仮想マシン一覧のとおり}
+    different: {en: On different hosts, ja: 別々のホスト}
+  default: as-listed
+  label: {en: "Hosts of redundant VMs", ja: "冗長構成の仮想マシンの配置先"}
+  title: {en: "On which hosts do the redundant VMs run?", ja: "冗長構成の仮想マシンは、どのホストで稼働しますか"}
+  help:
+    en: "This matters only if the list of VMs shows them on the same host. Once they are moved apart, the hosts in the list no longer count."
+    ja: "仮想マシン一覧で同じホストに配置されている場合にのみ影響します。別々のホストに移動する場合、一覧のホスト名は判定に使用しません。"
 - id: farm.addresses
   states: workload
   kind: word

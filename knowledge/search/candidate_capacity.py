@@ -1,4 +1,4 @@
-"""Changes that may cure a lack of memory, cores, disk space or bandwidth."""
+"""Changes that may cure a lack of memory, cores, disk space or bandwidth, or a shared host."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ from fractions import Fraction
 from math import ceil
 
 from facts.files.disk_space import GB_IN_TB, decimal_terabytes_to_whole_gb
+from facts.pairs import DIFFERENT_HOSTS, PARTNER_HOSTS
+from knowledge.estate.assessment.checks.as_found import workloads_to_move_apart
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Cluster
@@ -20,6 +22,7 @@ from knowledge.search.change_builders import (
     link_change,
     site_change,
 )
+from knowledge.search.changes import Point
 from knowledge.search.host_sizing.larger_hosts import (
     changes_for_more_memory,
     changes_for_oversized_vms,
@@ -50,6 +53,14 @@ def changes_for_missed_capacity(
         yield from _changes_for_missed_memory(blueprint, cluster, row)
     else:
         yield from _changes_for_more_space(assessment, cluster, int(values["with_reserve"]))
+
+
+def changes_moving_partners_apart(blueprint: Blueprint, row: Row) -> Changes:
+    """Return the move of redundant VMs that share a host. Their row implies that another exists."""
+    return {
+        Point("workload", (name,), PARTNER_HOSTS): DIFFERENT_HOSTS
+        for name in workloads_to_move_apart(blueprint, row)
+    }
 
 
 def _changes_for_missed_memory(

@@ -56,6 +56,8 @@ task.deployment: {en: "Change the deployment of {who} {change}.", ja: "{who}の�
 done.deployment: {en: "the deployment of {who} is changed {change}", ja: "{who}の構成を{change}変更する"}
 task.sql_edition: {en: "Change the SQL Server edition of {who} {change}.", ja: "{who}の SQL Server のエディションを{change}変更する。"}
 done.sql_edition: {en: "the SQL Server edition of {who} is changed {change}", ja: "{who}の SQL Server のエディションを{change}変更する"}
+task.partner_hosts: {en: "Move the redundant VMs of {who} to different hosts.", ja: "{who}の冗長構成の仮想マシンを、別々のホストに移動する。"}
+done.partner_hosts: {en: "the redundant VMs of {who} are moved to different hosts", ja: "{who}の冗長構成の仮想マシンを別々のホストに移動する"}
 # A fact that a fix presumes cannot be changed, only confirmed.
 task.fact: {en: "Confirm that {fact}.", ja: "{fact}ことを確認する。"}
 done.fact: {en: "it is confirmed that {fact}", ja: "{fact}と確認する"}

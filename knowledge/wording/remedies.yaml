@@ -36,6 +36,7 @@ connected.yes: {en: "provide a WAN link between the sites ({who})", ja: "サイ�
 round_trip.up-to-5: {en: "provide a WAN link with a round trip of 5 ms at most ({who})", ja: "サイト間 ({who}) に往復遅延が 5 ms 以下の回線を用意する"}
 directory.outside.yes: {en: "keep a domain controller for {who} outside these hosts", ja: "{who}のドメイン コントローラーを、これらのホストの外部にも置く"}
 directory.change_notification.yes: {en: "enable change notification on the site links of {who}", ja: "{who}のサイト リンクで変更通知を有効にする"}
+partner_hosts.different: {en: "move a VM of {who} to another host, so that the partners run apart", ja: "{who}の仮想マシンを別のホストに移動して分散させる"}
 monitoring.firewall.yes: {en: "open the firewall of {who} for VM monitoring", ja: "{who}のファイアウォールで仮想マシンの監視を許可する"}
 monitoring.recovery_options.yes: {en: "change the recovery actions of the service in {who} so that the last one takes no action", ja: "{who}のサービスの回復操作を見直し、最後の操作を「何もしない」にする"}
 second_copy.other_host.yes: {en: "make room for a replica of {who} on another host", ja: "別のホストに{who}のレプリカを置けるようにする"}
@@ -255,6 +256,7 @@ exact.fibre_channel_paths.equal: {en: "connect {who} to a Fibre Channel array wi
 exact.fibre_channel_paths.alua: {en: "connect {who} to a Fibre Channel array with ALUA", ja: "{who}を ALUA の FC ストレージに接続する"}
 exact.nodes_on_one_host.if-needed: {en: "let two nodes of {who} share a host if necessary", ja: "やむを得ない場合は、{who}のノードの同一ホストでの稼働を許容する"}
 exact.nodes_on_one_host.never: {en: "always keep the nodes of {who} on different hosts", ja: "{who}のノードを常に別々のホストに配置する"}
+exact.partner_hosts.as-listed: {en: "leave the VMs of {who} on their listed hosts", ja: "{who}の仮想マシンを一覧のホストに配置したままにする"}
 exact.shared_data_backup.from-host: {en: "back up the shared data of {who} from the hosts", ja: "{who}の共有データをホスト側からバックアップする"}
 exact.farm.addresses.static: {en: "give the VMs of {who} static IP addresses in one subnet", ja: "{who}の仮想マシンに同じサブネットの固定 IP アドレスを設定する"}
 exact.farm.addresses.dhcp: {en: "assign the IP addresses of {who} by DHCP", ja: "{who}の IP アドレスを DHCP で取得する"}

@@ -32,6 +32,7 @@ CALCULATED = (
     "software_assurance.windows",
     "software_assurance.sql",
     "readable_secondaries",
+    "partner_hosts",
     "existing.servers",
     "existing.storage",
     "existing.switches",

@@ -8,7 +8,9 @@ from functools import partial
 from typing import Any
 
 from facts.pairs import (
+    DIFFERENT_HOSTS,
     KEPT_APART,
+    PARTNER_HOSTS,
     SHARES_LOAD,
     SHARING_DEPLOYMENTS,
     is_single_pair_or_has_no_pairs,
@@ -88,7 +90,8 @@ def build_member_machines(reader: Reader, cluster: Cluster) -> list[Machine]:
             unclustered = (
                 bool(listed.clustered) and reader.answer_value(ROLE_WISH) not in RESTARTING
             )
-            machine = replace(machine, host=listed.host, unclustered=unclustered)
+            host = "" if reader.answer_value(PARTNER_HOSTS) == DIFFERENT_HOSTS else listed.host
+            machine = replace(machine, host=host, unclustered=unclustered)
         members.append(machine)
     stated = 0 if members else _existing_machine_count(reader)
     size = _largest_size_per_resource(members) if members else usual

@@ -79,6 +79,10 @@ change.how.host_count:
 change.how.s2d.drive_gb:
   en: "Replace one drive at a time by the vendor's guide. Before the next, wait until `Get-StorageJob` shows no repair and `Get-VirtualDisk` shows Healthy."
   ja: "ベンダーの手順書に従い、ドライブを 1 本ずつ交換します。`Get-StorageJob` で修復が完了し、`Get-VirtualDisk` が Healthy になってから、次へ進んでください。"
+change.title.partner_hosts: {en: "Move redundant VMs apart", ja: "冗長構成の仮想マシンの分散"}
+change.how.partner_hosts:
+  en: "Move one VM at a time while its partner runs, until they are spread evenly. A VM on local disks moves with its storage, so check the free space first. In a cluster, keep them apart with anti-affinity."
+  ja: "もう一方が稼働していることを確認しながら 1 台ずつ移動し、ホスト間で均等に配置します。ローカル ディスク上の仮想マシンはストレージごと移動するため、先に移動先の空き容量を確認してください。クラスターでは、アンチアフィニティで分散を維持します。"
 change.how.guest_system:
   en: "Have the application's vendor confirm the release, and take a backup. Upgrade or rebuild each VM in an agreed outage, and test the application."
   ja: "アプリケーションの対応をベンダーに確認し、バックアップを取得します。合意した停止時間内に、各仮想マシンをアップグレードまたは再構築し、動作を確認してください。"

@@ -26,6 +26,14 @@ def largest_group_on_one_host(machines: Iterable[Machine]) -> list[Machine]:
     return max(by_host.values(), key=len, default=[])
 
 
+def workloads_to_move_apart(blueprint: Blueprint, row: Row) -> list[str]:
+    """Return the workloads of the partners in a row. Domain controllers may be in several."""
+    groups = {vm.apart for vm in blueprint.workloads[row.workload].machines if vm.apart}
+    partners = (vm for vm in blueprint.machines_on(row.cluster) if vm.apart in groups)
+    names = [vm.workload for vm in partners if vm.name in row.machines]
+    return list(dict.fromkeys(names or [row.workload]))
+
+
 def inventory_problem_rows(blueprint: Blueprint) -> Iterator[Row]:
     """Yield the rows on redundant VMs that share a host, and on doubtful imported figures."""
     for cluster in blueprint.clusters.values():
