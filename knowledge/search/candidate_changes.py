@@ -40,7 +40,10 @@ from knowledge.estate.planning.offsite import AGE, AZURE_DISKS, HOUR_S, THROUGHP
 from knowledge.estate.planning.workloads import CHANGE_NOTIFICATION
 from knowledge.guidance import guidance
 from knowledge.search.candidate_backups import backup_changes, changes_for_restore_to_new_host
-from knowledge.search.candidate_capacity import changes_for_missed_capacity
+from knowledge.search.candidate_capacity import (
+    changes_for_missed_capacity,
+    changes_moving_partners_apart,
+)
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
     larger_figure_or_plan,
@@ -98,6 +101,8 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
         yield dict(backup_changes(assessment.restores, row))
     elif is_status_set_by_denial(row):
         yield dict(changes_declared_for_denials(blueprint, denials_affecting_row(blueprint, row)))
+    elif row.has_partners_on_one_host:
+        yield changes_moving_partners_apart(blueprint, row)
     elif row.measure in _SIZES:
         yield from changes_for_missed_capacity(assessment, blueprint.clusters[row.cluster], row)
     elif row.measure is Measure.SUPPORT:

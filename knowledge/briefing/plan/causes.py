@@ -42,6 +42,8 @@ _CLOSEST = "best-reachable"
 class _Stage(IntEnum):
     """The order of the work: what cannot run at all, then room, then the ways to recover."""
 
+    SHARED_HOST = -1
+    """Moving a VM costs nothing, and changes what every other search would find."""
     BLOCKED_SITE = 0
     BLOCKED_SYSTEM = 1
     SHORTAGE = 2
@@ -160,6 +162,8 @@ def _stage_and_rows_to_order_by(cause: Refused | Missed) -> tuple[_Stage, list[R
         return _Stage.BLOCKED_SITE if cause.sites else _Stage.BLOCKED_SYSTEM, []
     if not (rows := cause.rows_to_cure):
         return _Stage.METHOD, []
+    if rows[0].has_partners_on_one_host:
+        return _Stage.SHARED_HOST, rows
     if rows[0].measure is Measure.SUPPORT and rows[0].reason not in LACK_OF_PORTS:
         return _Stage.BLOCKED_SYSTEM if rows[0].workload else _Stage.BLOCKED_SITE, rows
     return _Stage.METHOD if rows[0].workload else _Stage.SHORTAGE, rows
