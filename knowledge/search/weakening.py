@@ -80,5 +80,7 @@ def _stated_recovery_rows(before: Assessment, after: Assessment) -> Iterator[Row
     """
     for row in before.rows:
         is_recovery = row.event is not Event.NORMAL and row.measure is not Measure.QUORUM
+        # The row on a shared host is a finding, which ends with the fault.
+        is_recovery &= not row.has_partners_on_one_host
         if is_recovery and row.stated and row.workload in after.blueprint.workloads:
             yield row
