@@ -161,19 +161,20 @@ class GroupSearch:
                 queue.append(self._queue_entry(count, index, host))
         heapify(queue)
         nearest = queue[0].host_count if queue else counts[0]
-        counts_for_sum: dict[int, int] = {}
+        # By memory, since a model with too few cores must not excuse more hosts.
+        cheapest_for_sum: dict[int, tuple[int, Configuration]] = {}
         short: Sized | None = None
         while queue and len(self._demands) < MAX_LAYOUTS:
             *_, count, index = heappop(queue)
             layout, host = self.layout_for_host_count(count), hosts[index]
-            for_sum = counts_for_sum.get(index, count)
+            for_sum, model = cheapest_for_sum.get(host.memory_gb, (count, host))
             if self._is_too_many(count, for_sum) and self._can_order_more_memory_than(host):
-                short = short or self._sizing_with_host(self.layout_for_host_count(for_sum), host)
+                short = short or self._sizing_with_host(self.layout_for_host_count(for_sum), model)
                 continue
             if min(layout) >= self.fewest and self._can_carry_sums(layout, host):
                 if self._can_carry_load(layout, host):
                     return self._sizing_with_host(layout, host)
-                counts_for_sum[index] = for_sum
+                cheapest_for_sum[host.memory_gb] = for_sum, model
             if count + step in counts:
                 heappush(queue, self._queue_entry(count + step, index, host))
         return short or self._cheapest_sizing_for_layout(self.layout_for_host_count(nearest), hosts)
