@@ -55,11 +55,15 @@ def changes_for_missed_capacity(
         yield from _changes_for_more_space(assessment, cluster, int(values["with_reserve"]))
 
 
-def changes_moving_partners_apart(blueprint: Blueprint, row: Row) -> Changes:
-    """Return the move of redundant VMs that share a host. Their row implies that another exists."""
+def changes_moving_partners_apart(assessment: Assessment, workload: str) -> Changes:
+    """Return the move of a workload's redundant VMs, if they share a host and another exists."""
+    rows = (row for row in assessment.rows if row.has_partners_on_one_host)
+    groups = ((row.workload, workloads_to_move_apart(assessment.blueprint, row)) for row in rows)
     return {
         Point("workload", (name,), PARTNER_HOSTS): DIFFERENT_HOSTS
-        for name in workloads_to_move_apart(blueprint, row)
+        for subject, names in groups
+        if workload in (subject, *names)
+        for name in names
     }
 
 

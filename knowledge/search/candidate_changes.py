@@ -102,7 +102,7 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
     elif is_status_set_by_denial(row):
         yield dict(changes_declared_for_denials(blueprint, denials_affecting_row(blueprint, row)))
     elif row.has_partners_on_one_host:
-        yield changes_moving_partners_apart(blueprint, row)
+        yield changes_moving_partners_apart(assessment, row.workload)
     elif row.measure in _SIZES:
         yield from changes_for_missed_capacity(assessment, blueprint.clusters[row.cluster], row)
     elif row.measure is Measure.SUPPORT:
@@ -126,6 +126,7 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
             if entity.answers.get("wishes.replica_authentication") == "kerberos"
         }
     elif row.workload and row.measure is not Measure.CONFIGURATION:
+        yield changes_moving_partners_apart(assessment, blamed_workload(row))
         yield dict(changes_for_restore_to_new_host(assessment.restores, row))
         yield from _changes_for_missed_recovery(assessment, row)
 
