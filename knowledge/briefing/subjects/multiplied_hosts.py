@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from math import ceil
 from typing import NamedTuple
 
 from knowledge.advice import Advice
+from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure
 from knowledge.estate.assessment.utilisation import Utilisation, utilisation_by_cluster
@@ -25,13 +27,19 @@ class MultipliedHosts(NamedTuple):
 def sites_with_multiplied_hosts(advice: Advice) -> list[MultipliedHosts]:
     """Return the sites at which placement adds more proposed hosts than we would advise."""
     assessment = assessment_of(advice)
+    uses = utilisation_by_cluster(assessment)
+    proposed = (
+        ((cluster.site, cluster.purpose), cluster)
+        for cluster in assessment.blueprint.clusters.values()
+        if cluster.hosts and advice.is_proposed("site", cluster.site, "host_count")
+    )
     hosts: Counter[str] = Counter()
     for_sum: Counter[str] = Counter()
-    for name, use in utilisation_by_cluster(assessment).items():
-        cluster = assessment.blueprint.clusters[name]
-        if cluster.hosts and advice.is_proposed("site", cluster.site, "host_count"):
-            hosts[cluster.site] += cluster.hosts
-            for_sum[cluster.site] += cluster.hosts - _hosts_added_by_placement(cluster, use)
+    for (site, _), clusters in group_by_key(proposed).items():
+        count = sum(cluster.hosts or 0 for cluster in clusters)
+        is_bound = any(uses[cluster.name].is_limited_by_vm_placement for cluster in clusters)
+        hosts[site] += count
+        for_sum[site] += _hosts_for_sum(clusters, uses) if is_bound else count
     return [
         MultipliedHosts(site, count, for_sum[site])
         for site, count in hosts.items()
@@ -39,11 +47,16 @@ def sites_with_multiplied_hosts(advice: Advice) -> list[MultipliedHosts]:
     ]
 
 
-def _hosts_added_by_placement(cluster: Cluster, use: Utilisation) -> int:
-    if not use.is_limited_by_vm_placement:
-        return 0
-    return (1 + cluster.stretched) * min(
-        usage.hosts_left - ceil(usage.needed * usage.hosts_left / usage.offered)
-        for usage in use.usages
+def _hosts_for_sum(clusters: Sequence[Cluster], uses: Mapping[str, Utilisation]) -> int:
+    """Return the hosts, with spares, for the total load of clusters that share their VMs."""
+    loads = (
+        (usage.resource, usage.needed * usage.hosts_left / usage.offered)
+        for cluster in clusters
+        for usage in uses[cluster.name].usages
         if usage.resource is not Measure.DISK
     )
+    working = max(ceil(sum(shares)) for shares in group_by_key(loads).values())
+    largest = max(clusters, key=lambda cluster: cluster.hosts or 0)
+    if largest.stretched:
+        return 2 * working
+    return working + largest.spare_hosts * ceil(working / (largest.hosts or 1))
