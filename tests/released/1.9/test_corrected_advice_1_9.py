@@ -1,0 +1,41 @@
+"""Where we now advise otherwise than release 1.9.0, its signed orders and its ids still hold."""
+
+from pathlib import Path
+
+import pytest
+
+from hyperv_ha_advisor import assess, choose, load, report
+from knowledge.briefing.approval.approving import approved
+from knowledge.search.comparison.estate import order_list_for_signature
+from knowledge.search.comparison.signing import changes_since_signing
+
+RELEASED = Path(__file__).parent
+DATE = "2027-01-03"
+
+
+@pytest.mark.parametrize("stem", ["sql-upgrade", "large-vm"])
+def test_the_signed_order_stays_also_when_it_is_signed_again(stem):
+    design = load(RELEASED / f"{stem}.signed.yaml")
+    signed, advice = dict(design.signed[-1].ordered), assess(design).advice
+    assert dict(order_list_for_signature(advice)) == signed
+    assert not changes_since_signing(advice, DATE).reordered
+    again = approved(advice, "v2", DATE)
+    assert dict(again.signed[-1].ordered) == signed
+    assert dict(order_list_for_signature(assess(again).advice)) == signed
+
+
+def test_page_one_says_why_so_many_hosts_were_signed():
+    text = report(assess(load(RELEASED / "large-vm.signed.yaml")), "en")
+    assert "Main gets 17 hosts where 3 would carry" in text
+
+
+def test_the_option_of_eight_hosts_can_still_be_taken():
+    design = choose(load(RELEASED / "bristol.yaml"), "missed-249187db", "cure-2")
+    answers = design.site("Bristol").answers
+    assert (answers["host_count"], answers["host_installed_memory"]) == (8, 128)
+
+
+def test_the_cure_for_the_outage_of_partners_on_one_host_is_now_the_move():
+    design = choose(load(RELEASED / "partners.yaml"), "missed-7a85fbe9", "cure")
+    assert design.workload("DHCP").answers["partner_hosts"] == "different"
+    assert assess(design).assessment.status.is_met
