@@ -40,7 +40,10 @@ from knowledge.search.candidate_backups import (
     change_to_faster_ports,
     changes_for_restore_to_new_host,
 )
-from knowledge.search.candidate_capacity import changes_for_missed_capacity
+from knowledge.search.candidate_capacity import (
+    changes_for_missed_capacity,
+    changes_moving_partners_apart,
+)
 from knowledge.search.candidate_platforms import changes_to_host_platform
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
@@ -98,6 +101,8 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
         yield dict(backup_changes(assessment.restores, row))
     elif is_status_set_by_denial(row):
         yield dict(changes_declared_for_denials(blueprint, denials_affecting_row(blueprint, row)))
+    elif row.has_partners_on_one_host:
+        yield changes_moving_partners_apart(assessment, row.workload)
     elif row.measure in _SIZES:
         yield from changes_for_missed_capacity(assessment, blueprint.clusters[row.cluster], row)
     elif row.reason == Cause.PORTS_SLOWER_THAN_WRITES:
@@ -123,6 +128,7 @@ def _unfiltered_candidate_changes(assessment: Assessment, row: Row) -> Iterator[
             if entity.answers.get("wishes.replica_authentication") == "kerberos"
         }
     elif row.workload and row.measure is not Measure.CONFIGURATION:
+        yield changes_moving_partners_apart(assessment, blamed_workload(row))
         yield dict(changes_for_restore_to_new_host(assessment.restores, row))
         yield from _changes_for_missed_recovery(assessment, row)
 

@@ -182,4 +182,4 @@ def test_in_a_large_design_the_text_names_what_taking_the_cure_costs(outage):
     told = [loss.was.name for loss in protection_lost_by_cure(before, rows[0], cure)]
     taken = lost_protection(before, advice_after_cure(before, rows, cure, "New"))
     assert told == [loss.was.name for loss in taken]
-    assert set(told) == ({DATABASE} if outage else set())
+    assert set(told) == {DATABASE}
