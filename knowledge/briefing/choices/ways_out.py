@@ -185,8 +185,10 @@ def _obstacles_of(
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
     """Return a way with the further changes that it needs; None if it does not work."""
-    # A way that works gets its proposal afterwards. Only a change of platform needs one here.
-    changes_platform = decision.sites or _single_hosts_to_leave(advice, decision)
+    # A way that works gets its proposal afterwards. Only a change of platform needs one here, and
+    # a shorter link may allow one.
+    changes_link = any(point.entity == "link" for point, _ in way.changes)
+    changes_platform = changes_link or decision.sites or _single_hosts_to_leave(advice, decision)
     for _ in range(_MAX_STEPS):
         edits = without_second_nodes(advice, way.changes)
         way = replace(way, changes=on_supported_releases(advice, decision, edits))
