@@ -6,6 +6,12 @@ ordered: {en: "{change}", ja: "{change}変更"}
 ordered.what: {en: "{what} {values}", ja: "{what}を{values}"}
 ordered.what.host_installed_memory: {en: "memory of each host {values}", ja: "各ホストの搭載メモリを{values}"}
 ordered.what.host_memory: {en: "memory for VMs in each host {values}", ja: "各ホストの仮想マシン用メモリを{values}"}
+ordered.what.networks.guest-service.redundancy: {en: "a second network port in each host for the VMs", ja: "各ホストに仮想マシン用の NIC ポートを 1 つ追加"}
+ordered.what.networks.management.redundancy: {en: "a second network port in each host for management", ja: "各ホストに管理用の NIC ポートを 1 つ追加"}
+ordered.what.networks.csv.redundancy: {en: "a second network port in each host for CSV and cluster traffic", ja: "各ホストに CSV・クラスター用の NIC ポートを 1 つ追加"}
+ordered.what.networks.live-migration.redundancy: {en: "a second network port in each host for live migration", ja: "各ホストにライブ マイグレーション用の NIC ポートを 1 つ追加"}
+ordered.what.networks.iscsi-host.redundancy: {en: "a second network port in each host for iSCSI", ja: "各ホストに iSCSI 用の NIC ポートを 1 つ追加"}
+ordered.what.networks.iscsi-guest.redundancy: {en: "a second network port in each host for iSCSI of the guests", ja: "各ホストにゲストの iSCSI 用の NIC ポートを 1 つ追加"}
 ordered.what.adapters: {en: "network ports of each host {values}", ja: "各ホストの NIC ポート数を{values}"}
 ordered.upgrade: {en: "an upgrade at {site} ({what})", ja: "{site}の増強 ({what})"}
 ordered.line: {en: "the faster WAN link ({values})", ja: "回線の増速 ({values})"}

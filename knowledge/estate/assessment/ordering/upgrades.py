@@ -9,6 +9,7 @@ from math import ceil
 
 from facts.cluster_plan import QUESTION as CLUSTERS
 from facts.sections.prices import Kind
+from knowledge.decisions import DECISIONS, NETWORKS
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.planned_change import PlannedChange
@@ -28,6 +29,7 @@ _ORDERED_AS = {
     "shared_storage.smb3": Kind.STORAGE_SYSTEM,
 }
 """The kind of item that covers each change, if the blueprint says enough to size that item."""
+_REDUNDANCIES = tuple(DECISIONS[f"network_redundancy.{kind}"].wish for kind in NETWORKS)
 _IN_EACH_HOST = (
     "host_memory",
     "host_cores",
@@ -109,13 +111,23 @@ def _planned_changes_to_buy(blueprint: Blueprint, site: str) -> Iterator[Planned
             continue
         is_bought = key.entity != "workload" and change.question.change == "purchase"
         is_listed = key.question in (*_ORDERED_AS, *_IN_EACH_HOST, *_CAPACITIES)
-        if (is_bought or is_listed) and change.value != "no":
+        if ((is_bought or is_listed) and change.value != "no") or _adds_port(blueprint, change):
             yield change
+
+
+def _adds_port(blueprint: Blueprint, change: PlannedChange) -> bool:
+    """Tell whether a network gets a second port, and nobody has said how many the hosts have."""
+    return (
+        change.key.question in _REDUNDANCIES
+        and change.today == "single-nic"
+        and change.value != "none"
+        and blueprint.sites[change.sites[0]].stated_adapters is None
+    )
 
 
 def _upgrade_item(blueprint: Blueprint, site: str, change: PlannedChange) -> Item:
     question, count = change.key.question, 1
-    if question in _IN_EACH_HOST:
+    if question in (*_IN_EACH_HOST, *_REDUNDANCIES):
         count = sum(
             cluster_before_planned_changes(blueprint, cluster).hosts or 1
             for cluster in blueprint.clusters_at(site)
