@@ -9,9 +9,11 @@ from typing import Any
 
 from documents.schemas.cure_json import cure_data_by_row_key
 from knowledge.advice import Advice
+from knowledge.briefing.answers.opening import advice_after_all_changes, improvements_of
 from knowledge.briefing.answers.replies import unmatched_replies
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.decisions import DECISIONS
 from knowledge.estate.assessment.conditions import Condition
@@ -28,7 +30,13 @@ from knowledge.text.estate.conditions import condition_text
 from knowledge.text.estate.order import item_description, item_unit_label
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from knowledge.text.search.customer_decisions import customer_decision_texts
-from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
+from knowledge.text.search.plan import (
+    PlanRow,
+    improvement_rows,
+    improvements_sentence,
+    plan_outcome_sentence,
+    plan_rows,
+)
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.ways_out import ways_out_text
 from knowledge.text.sentences import join_sentences
@@ -59,6 +67,7 @@ def assessment_json(advice: Advice, language: str) -> str:
         ],
         "conditions": _conditions_data(advice, language),
         "plan": _plan_data(advice, language),
+        "improvements": _improvements_data(advice, language),
         "customer_decisions": _customer_decisions_data(advice, language),
         "unmatched_answers": [
             {
@@ -119,7 +128,10 @@ def _plan_data(advice: Advice, language: str) -> Data | None:
         return None
     return {
         "summary": plan_outcome_sentence(advice, language),
-        "changes": [_change_data(advice, row) for row in plan_rows(advice, language)],
+        "changes": [
+            _change_data(row, choices_of(advice, row.numbered.decision)[0])
+            for row in plan_rows(advice, language)
+        ],
         "partial": plan.is_partial,
         "status": assessment_of(plan.after).status,
         "conditions": _conditions_data(plan.after, language),
@@ -127,8 +139,22 @@ def _plan_data(advice: Advice, language: str) -> Data | None:
     }
 
 
-def _change_data(advice: Advice, row: PlanRow) -> Data:
-    advised = choices_of(advice, row.numbered.decision)[0]
+def _improvements_data(advice: Advice, language: str) -> Data | None:
+    if not (improvements := improvements_of(advice)):
+        return None
+    after, rows = advice_after_all_changes(advice), improvement_rows(advice, language)
+    return {
+        "summary": improvements_sentence(advice, language),
+        "changes": [
+            _change_data(row, improvement.choice)
+            for row, improvement in zip(rows, improvements, strict=True)
+        ],
+        "conditions": _conditions_data(after, language),
+        "order": _order_data(after, language),
+    }
+
+
+def _change_data(row: PlanRow, advised: Choice) -> Data:
     return {
         "number": row.numbered.number,
         "decision": row.numbered.id,

@@ -9,6 +9,11 @@ from knowledge.advice import Advice
 from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.denied_parts import answers_without_parts
+from knowledge.briefing.choices.described_points import (
+    is_on_described_point,
+    trade_brought_forward,
+    trades_on_paths_behind_shortage,
+)
 from knowledge.briefing.choices.fixes import offered_fixes
 from knowledge.briefing.choices.refused_subjects import site_by_workload_refused_for_no_cluster
 from knowledge.briefing.choices.trades import SQL_EDITION, trades_of
@@ -111,6 +116,33 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
     yield from misses
     after = plan.after if plan and plan.steps else None
     later = [*trades_of(after)] if after else []
+    asked = [*_decisions_left_by_plan(advice, misses, after, later)]
+    yield from asked
+    unfixed = [miss for miss in misses if not (plan and miss in plan.steps)]
+    for trade in _trades_on_hidden_points(advice, after, later, asked):
+        if not _is_part_of_miss(trade, unfixed):
+            yield trade
+
+
+def _trades_on_hidden_points(
+    advice: Advice, after: Advice | None, later: Sequence[kinds.Trade], asked: Sequence[Decision]
+) -> Iterator[kinds.Trade]:
+    """Yield the trades on described single points that a fault of today's design hides."""
+    final = after or advice
+    for hidden in (*later, *trades_on_paths_behind_shortage(final, later)):
+        if is_on_described_point(final, hidden) and (
+            trade := trade_brought_forward(advice, hidden, asked)
+        ):
+            yield replace(trade, after_plan=(after, hidden) if after else None)
+
+
+def _decisions_left_by_plan(
+    advice: Advice,
+    misses: Sequence[kinds.Refused | kinds.Missed],
+    after: Advice | None,
+    later: Sequence[kinds.Trade],
+) -> Iterator[Decision]:
+    """Yield the decisions besides the misses, without those that the plan settles."""
     for decision in decisions_besides_misses(advice):
         if not isinstance(decision, kinds.Trade):
             if decision.id in advice.design.own_words.replies or not (

@@ -21,6 +21,7 @@ _TOPICS_BESIDE_FINDINGS = (
     "limit-under-restart",
     "site-loss",
     "single-switch",
+    "no-witness",
     "single-isolation",
     "basic-group",
 )

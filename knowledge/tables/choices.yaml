@@ -43,6 +43,11 @@
   recommend: [two-paths, networks-without-single-point-of-failure]
   unless: {tiny-site: [one-path, tiny-site-takes-an-ordinary-switch]}
   acceptable: [two-paths]
+- topic: no-witness
+  choices: {without: {wishes.witness: nothing}, add-witness: {witness.share: outside, wishes.witness: file-share}}
+  recommend: [add-witness, witness-always-from-2012r2]
+  settles: [few-nodes-without-witness]
+  kept_by: declined
 - topic: single-isolation
   holds: [local_controller]
   choices: {use-the-line: {}, local-controller: {local_controller: add}}

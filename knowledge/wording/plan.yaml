@@ -39,6 +39,24 @@ provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前
 partial: {en: "This plan is partial: the other fixes are worked out once these points are decided.", ja: "ここに示す対策は一部であり、残りは、これらの決定後に検討する。"}
 no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
 
+# The rows that no requirement needs.
+improve.mark: {en: "Not required:", ja: "任意:"}
+improve.summary.one: {en: "Beyond the requirements, we recommend one change against a single point of failure.", ja: "要件上は必須でないが、単一障害点への対策を 1 件推奨する。"}
+improve.summary.many: {en: "Beyond the requirements, we recommend {count} changes against single points of failure.", ja: "要件上は必須でないが、単一障害点への対策を{count}件推奨する。"}
+improve.switch.problem: {en: "The hosts at {sites} are connected to one switch.", ja: "{sites}のホストを接続するスイッチが 1 台しかない。"}
+improve.switch.change: {en: "Add a second switch at {sites}, and connect each host to both.", ja: "{sites}にスイッチを 1 台追加し、各ホストを両方に接続する。"}
+improve.storage.problem: {en: "Each host at {sites} has one path to the storage.", ja: "{sites}の各ホストからストレージへの経路が 1 つしかない。"}
+improve.storage.change: {en: "Give each host at {sites} a second iSCSI path, with MPIO.", ja: "{sites}の各ホストに iSCSI の経路を追加し、MPIO で二重化する。"}
+improve.networks.problem: {en: "Each host at {sites} has one path for {networks}.", ja: "{sites}の各ホストでは、{networks}用のネットワークが冗長化されていない。"}
+improve.networks.change: {en: "Give each host at {sites} a second path for {networks}.", ja: "{sites}の各ホストで、{networks}用のネットワークを二重化する。"}
+improve.ports-suffice: {en: "The hosts at {sites} have enough ports.", ja: "{sites}のホストは、既存の NIC ポートで足りる。"}
+improve.witness.problem: {en: "The cluster at {sites} has no quorum witness.", ja: "{sites}のクラスターにクォーラム監視がない。"}
+improve.witness.change: {en: "Add {witness} to the cluster at {sites}.", ja: "{sites}のクラスターに{witness}を追加する。"}
+improve.witness.disk: {en: a disk witness, ja: ディスク監視}
+improve.witness.cloud: {en: a cloud witness, ja: クラウド監視}
+improve.witness.file-share: {en: a file share witness, ja: ファイル共有監視}
+improve.witness.usb-share: {en: a file share witness on a network device, ja: ネットワーク機器上のファイル共有監視}
+
 # Problems.
 when.normal-operation: {en: In normal operation, ja: 通常時}
 when.host-loss: {en: When a host fails, ja: ホスト障害時}

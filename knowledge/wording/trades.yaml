@@ -50,6 +50,11 @@ single-switch.one-path: {en: "A single path.", ja: "経路は 1 つとする。"
 single-switch.one-path.note: {en: "One failed switch can stop {whom}.", ja: "スイッチ 1 台の障害で、{whom}が停止するおそれがある。"}
 single-switch.two-paths: {en: "Two paths over two switches.", ja: "2 台のスイッチで経路を二重化する。"}
 single-switch.two-paths.note: {en: "The VMs stay connected when one switch fails.", ja: "スイッチ 1 台が故障しても、通信を継続できる。"}
+no-witness: {en: Quorum witness, ja: クォーラム監視の追加}
+no-witness.without: {en: "No witness.", ja: "クォーラム監視は構成しない。"}
+no-witness.without.note: {en: "The cluster can lose its quorum when several hosts fail.", ja: "複数のホストが故障すると、クォーラムを失ってクラスターが停止するおそれがある。"}
+no-witness.add-witness: {en: "Add a witness.", ja: "クォーラム監視を追加する。"}
+no-witness.add-witness.note: {en: "Its vote decides when only half of the hosts remain.", ja: "稼働中のホストが半数になっても、監視の 1 票でクォーラムを維持できる。"}
 single-isolation: {en: "Failure of the WAN link", ja: "回線断への備え"}
 single-isolation.use-the-line: {en: "Sign in over the WAN link.", ja: "認証は回線経由とする。"}
 single-isolation.use-the-line.note: {en: "Its failure can stop {whom}.", ja: "回線断の間は、{whom}が停止するおそれがある。"}
@@ -113,6 +118,7 @@ why.checkpoints-are-no-backup: {en: "A checkpoint depends on the disks of its VM
 why.limit-under-restart: {en: "The RTO follows from the needs of the business.", ja: "RTO は業務上の必要性から決めるべきものである。"}
 why.site-loss: {en: "A backup at the site is lost together with it.", ja: "サイト内のバックアップは被災時に失われる。"}
 why.single-switch: {en: "No switch or adapter should be a single point of failure.", ja: "スイッチや NIC が単一障害点になることを避けられる。"}
+why.no-witness: {en: "Microsoft recommends a witness for every cluster.", ja: "Microsoft は、すべてのクラスターにクォーラム監視を構成することを推奨している。"}
 why.single-isolation: {en: "No requirement asks for sign-in while the WAN link is down.", ja: "回線断の間も認証を継続する要件はない。"}
 why.single-domain-controller: {en: "Microsoft recommends at least two for each domain, on different hosts.", ja: "Microsoft は、ドメインごとに 2 台以上を別々のホストに置くことを推奨している。"}
 why.all-controllers-inside: {en: "People can then sign in while the cluster is down.", ja: "クラスターの停止中も認証できる。"}

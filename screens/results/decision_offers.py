@@ -8,31 +8,39 @@ from functools import partial
 from facts.design import Design
 from knowledge.advice import Advice
 from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan
+from knowledge.briefing.answers.opening import numbered_improvements
 from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Decision
 from knowledge.briefing.plan.model import Plan
 from knowledge.text.search.customer_decisions import choice_note, decision_subject
-from knowledge.text.search.plan import PlanRow, plan_rows, relaxed_target_texts
+from knowledge.text.search.plan import PlanRow, improvement_rows, plan_rows, relaxed_target_texts
 from screens.common.summary_text import plural_text
 from screens.results.change_dialog import Offer
 from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current_language, ui_text
 
 
-def offer_for_plan(advice: Advice, plan: Plan) -> Offer:
-    """Return the offer to take all steps of the plan as one edit."""
+def offer_for_plan(advice: Advice, plan: Plan | None) -> Offer:
+    """Return the offer to take all steps of the plan, and the improvements, as one edit."""
+    steps, language = plan.steps if plan else (), current_language()
+    decisions: dict[str, Decision] = {step.id: step for step in steps}
+    decisions |= {numbered.id: numbered.decision for numbered, _ in numbered_improvements(advice)}
 
     def changed() -> Design:
-        subjects = {own.id: decision_subject(advice, own, current_language()) for own in plan.steps}
+        subjects = {
+            key: decision_subject(advice, decision, language) for key, decision in decisions.items()
+        }
         return design_with_plan(advice, subjects=subjects, new_site=ui_text("methods.new-site"))
 
     def notes() -> Iterator[str]:
-        yield _bullets(row.work for row in plan_rows_of(advice, plan.steps))
-        yield from _notes_on_relaxed_targets(advice, [own.best_fix for own in plan.steps])
+        works = [row.work for row in plan_rows_of(advice, steps)]
+        works += (f"{row.mark} {row.work}" for row in improvement_rows(advice, language))
+        yield _bullets(works)
+        yield from _notes_on_relaxed_targets(advice, [step.best_fix for step in steps])
 
-    return Offer(plural_text("screens.plan.offer", len(plan.steps)), changed, notes=notes)
+    return Offer(plural_text("screens.plan.offer", len(decisions)), changed, notes=notes)
 
 
 def offer_for_choice(

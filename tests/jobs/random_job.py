@@ -19,6 +19,7 @@ from decimal import Decimal
 
 from facts.cluster_plan import cluster_names_by_site
 from facts.design_file import parse, write
+from knowledge.briefing.answers.opening import advice_after_all_changes, improvements_of
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -290,14 +291,15 @@ class _Job:
         self.open_decisions()
         if self.page.control("close-decisions") is None:
             return
-        design, plan = self.page.design, plan_of(self.page.last_advice)
-        button = self.page.control("plan-apply")
-        assert (button is not None) == bool(plan and plan.steps), "the button is not the plan's"
+        design, advice = self.page.design, self.page.last_advice
+        plan, button = plan_of(advice), self.page.control("plan-apply")
+        has_changes = bool((plan and plan.steps) or improvements_of(advice))
+        assert (button is not None) == has_changes, "the button is not the plan's"
         if button is None:
             return
         self.press(button)
         self.press(self.page.control("offer-apply"))
-        checks.assert_plan_delivered(plan, self.page.design)
+        checks.assert_all_changes_delivered(advice_after_all_changes(advice), self.page.design)
         self.press(self.page.control("undo-button"))
         assert self.page.design == design, "one undo did not take the whole plan back"
         if self.source.random() < 0.5:

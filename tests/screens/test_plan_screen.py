@@ -2,12 +2,18 @@
 
 import pytest
 
+from knowledge.briefing.answers.opening import advice_after_all_changes
 from knowledge.briefing.answers.row_decisions import decision_on_row
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from screens.results.overview import decision_list, plan
+from tests.support.designs.existing_office import NO_WITNESS, ONE_PATH, SHORT, office
 from tests.support.jobs.starts import stored_design
-from tests.support.jobs.step_checks import assert_plan_delivered, fresh_advice
+from tests.support.jobs.step_checks import (
+    assert_all_changes_delivered,
+    assert_plan_delivered,
+    fresh_advice,
+)
 from tests.support.screens.screen_driver import design_of, example, markdown, opened, plain, take
 
 TWO_FAULTS = stored_design("target-out-of-reach")
@@ -43,6 +49,25 @@ def test_apply_all_names_the_relaxed_target_and_is_undone_in_one_step():
     assert design_of(at).own_words.replies.keys() == {step.id for step in told.steps}
     assert "plan-apply" not in [button.key for button in at.button]
     assert design_of(at.button(key="applied-undo").click().run()) == TWO_FAULTS
+
+
+def test_apply_all_takes_the_rows_that_are_not_required_although_nothing_is_missed():
+    at = overview(office(ONE_PATH, NO_WITNESS)).button(key="open-decisions").click().run()
+    told = advice_after_all_changes(at.session_state["advice"])
+    assert plain(text_in(at, "result-plan")).count("Not required") == 2
+    applied = design_of(take(at, "plan-apply"))
+    assert_all_changes_delivered(told, applied)
+    choices = {reply.choice for reply in applied.own_words.replies.values()}
+    assert choices == {"two-paths", "add-witness"}
+    assert "plan-apply" not in [button.key for button in at.button]
+
+
+@pytest.mark.sweep
+def test_the_offer_beneath_the_verdict_counts_and_takes_a_single_path():
+    at = overview(office(ONE_PATH, SHORT))
+    told = advice_after_all_changes(at.session_state["advice"])
+    assert "We recommend 2 changes" in markdown(at)
+    assert_all_changes_delivered(told, design_of(take(at, "cure-apply")))
 
 
 @pytest.mark.sweep

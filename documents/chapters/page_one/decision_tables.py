@@ -16,7 +16,7 @@ from documents.chapters.page_one.titles import heading_or_bold_title, titled_tab
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
 from knowledge.briefing.answers.agreement import is_only_to_confirm
-from knowledge.briefing.answers.opening import decisions_of_plan
+from knowledge.briefing.answers.opening import decisions_of_plan, numbered_improvements
 from knowledge.briefing.answers.page_one_risks import (
     ENDING_SUPPORT,
     NO_SPARE_HOST,
@@ -98,7 +98,7 @@ def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
 def customer_decision_tables(context: Context) -> Iterator[str]:
     """Yield the tables of the decisions made and of the open ones; if signed, as they were then."""
     texts = customer_decision_texts(context.advice, context.language)
-    in_plan = _ids_told_by_plan(context)
+    in_plan = _ids_told_by_plan(context) | _ids_told_as_improvements(context)
     texts = tuple(text for text in texts if text.numbered.id not in in_plan)
     as_signed = decisions_as_signed(context)
     signed = {own.id: own for own in as_signed or ()}
@@ -131,6 +131,17 @@ def _ids_told_by_plan(context: Context) -> set[str]:
     """Return the decisions that move to chapter 2. A signed version keeps its tables whole."""
     is_signed = decisions_as_signed(context) is not None
     return set() if is_signed else {own.id for own in decisions_of_plan(context.advice)}
+
+
+def _ids_told_as_improvements(context: Context) -> set[str]:
+    """Return the trades of which the row of the plan says all: both options, and no remark."""
+    if decisions_as_signed(context) is not None:
+        return set()
+    return {
+        numbered.id
+        for numbered, _ in numbered_improvements(context.advice)
+        if not (numbered.reply.remark or numbered.is_reopened)
+    }
 
 
 def options_of_plan_table(context: Context) -> Iterator[str]:

@@ -15,20 +15,27 @@ from knowledge.briefing.answers.opening import decisions_of_plan
 from knowledge.briefing.plan.model import is_folded
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.text.estate.refusal_grounds import SourcedText
-from knowledge.text.search.plan import PlanRow, plan_rows, replaced_order_sentence
+from knowledge.text.search.plan import PlanRow, improvement_rows, plan_rows, replaced_order_sentence
 
 
 def recommended_changes_table(context: Context) -> Iterator[str]:
     """Yield a row for each cause with its change, and say where the alternatives are."""
     plan = plan_of(context.advice)
-    rows = [*_rows_with_postponed_ones_folded(context)]
-    if not (plan and rows):
+    improvements = [
+        [
+            str(row.numbered.number),
+            sentences_with_footnotes(context, row.causes),
+            f"*{escape(row.mark)}* {escape(row.work)}",
+        ]
+        for row in improvement_rows(context.advice, context.language)
+    ]
+    if not (rows := [*_rows_with_postponed_ones_folded(context), *improvements]):
         return
     head = context.column_headings("number", "problem", "change", area="plan")
     yield from titled_table(context, "plan.title", head, rows)
-    notes = [context.text("plan.not-ordered")] if plan.steps else []
+    notes = [context.text("plan.not-ordered")] if improvements or (plan and plan.steps) else []
     notes.append(escape(replaced_order_sentence(context.advice, context.language)))
-    if decisions_as_signed(context) is None:
+    if plan and decisions_as_signed(context) is None:
         notes.append(context.text("plan.alternatives", number=context.section_number(SECTION.key)))
     yield context.join_sentences(notes)
 

@@ -16,13 +16,13 @@ from documents.writing.markdown import escape, prose
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep
 from facts.question_bank import UNKNOWN
 from knowledge.briefing.answers.opening import (
+    advice_after_all_changes,
     decisions_of_plan,
     decisions_on_built_guest_clusters,
     is_guest_method_ours,
     opposed_guest_cluster_decisions,
 )
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.plan.planning import plan_of
 from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
@@ -37,7 +37,7 @@ from knowledge.text.estate.verdict import (
     headline_and_remarks,
     status_and_wish_sentences,
 )
-from knowledge.text.search.plan import plan_outcome_sentence
+from knowledge.text.search.plan import improvements_sentence, plan_outcome_sentence
 
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
@@ -98,14 +98,14 @@ def _opening_paragraph(context: Context) -> str:
         for own in layered
         for name in own.decision.workloads
     ]
-    if fixes := plan_of(advice):
-        in_decisions += objections_removed_by_plan(advice, fixes)
+    in_decisions += objections_removed_by_plan(advice, advice_after_all_changes(advice))
     _, wishes = status_and_wish_sentences(briefing_of(advice), language, without=in_decisions)
     names = [name for own in opposed for name in own.decision.workloads]
     texts = [
         f"**{escape(headline)}**",
         plan.sentences_with_footnotes(context, remarks),
         escape(plan_outcome_sentence(advice, language)),
+        escape(improvements_sentence(advice, language)),
         _hosts_per_site_sentences(context),
         *_copy_destination_sentences(context),
         _added_guest_methods_sentences_if_few(context, without=names),

@@ -22,6 +22,7 @@ from facts.versions.recorded_choices import (
 )
 from knowledge.advice import Advice
 from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.opening import numbered_improvements
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.locality import (
@@ -140,12 +141,13 @@ def design_with_choice(
 def design_with_plan(
     advice: Advice, *, subjects: Mapping[str, str] | None = None, new_site: str = TRIAL_SITE
 ) -> Design:
-    """Return the design after the whole plan, with a record for each step.
+    """Return the design after the whole plan and its improvements, with a record for each.
 
     ``subjects`` has the name of each decision by its id. A site that is added is ``new_site``.
     """
     plan = plan_of(advice)
-    steps = _with_recommended_fixes(advice, plan.steps if plan else ())
+    steps = [*_with_recommended_fixes(advice, plan.steps if plan else ())]
+    steps += ((numbered, row.choice) for numbered, row in numbered_improvements(advice))
     return _design_with_fixes(advice, steps, subjects or {}, new_site)
 
 

@@ -6,9 +6,12 @@ from facts.question_bank import PROPOSE, UNKNOWN
 from knowledge.advice import Advice
 from knowledge.briefing.answers.agreement import agreement_on
 from knowledge.briefing.answers.decided_options import options_of
-from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
-from knowledge.briefing.decision_kinds import Unanswered
+from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
+from knowledge.briefing.choices import described_points
+from knowledge.briefing.decision_kinds import Trade, Unanswered
+from knowledge.briefing.plan.improvements import Improvement, improvements_after
 from knowledge.briefing.plan.planning import plan_of
+from knowledge.search.lasting_results import cached_until_deciding
 
 _TWO_LAYERS = ("combined-clustering", "two-layers")
 
@@ -24,6 +27,43 @@ def decisions_of_plan(advice: Advice) -> list[NumberedDecision]:
         for own in numbered_decisions(advice)
         if own.decision.id in ids or (isinstance(own.decision, Unanswered) and not own.is_made)
     ]
+
+
+def improvements_of(advice: Advice) -> tuple[Improvement, ...]:
+    """Return the rows after the required ones: the described single points that are still open."""
+
+    def work_out() -> tuple[Improvement, ...]:
+        plan = plan_of(advice)
+        start = plan.after if plan and plan.steps else advice
+        topics = described_points.TOPICS
+        if not any(described_points.sites_described_with(start, topic) for topic in topics):
+            return ()
+        trades = {
+            numbered.id: numbered.decision
+            for numbered in open_decisions(advice)
+            if isinstance(numbered.decision, Trade)
+            if described_points.is_on_described_point(start, numbered.decision)
+        }
+        return improvements_after(start, trades)
+
+    return cached_until_deciding(advice, "improvements", work_out)
+
+
+def numbered_improvements(advice: Advice) -> list[tuple[NumberedDecision, Improvement]]:
+    """Return each improvement with its decision, which has today's number and remark."""
+    return [
+        (numbered, improvement)
+        for improvement in improvements_of(advice)
+        for numbered in numbered_decisions(advice)
+        if numbered.id == improvement.decision_id
+    ]
+
+
+def advice_after_all_changes(advice: Advice) -> Advice:
+    """Return the advice after the fixes of the plan and the improvements."""
+    if improvements := improvements_of(advice):
+        return improvements[-1].choice.trial.after
+    return plan.after if (plan := plan_of(advice)) else advice
 
 
 def decisions_on_built_guest_clusters(advice: Advice) -> list[NumberedDecision]:

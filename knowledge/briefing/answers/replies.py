@@ -16,6 +16,7 @@ from facts.sections.own_words import (
 from facts.sections.signatures import words_of_key
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
+from knowledge.briefing.choices import described_points
 from knowledge.briefing.decision_kinds import (
     ACCEPT,
     CURED_TOPICS,
@@ -144,7 +145,7 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
 
 
 def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]:
-    """Number the plan and missing answers, then advice that is not followed, then the rest."""
+    """Number the rows of the plan, then advice that is not followed, then the rest."""
     replies = advice.design.own_words.replies
     found = decisions_by_reply_id(advice, customer_decisions_for(advice))
     topics = ("unanswered", *trades_by_topic(), *_CONDITIONS)
@@ -161,7 +162,10 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
             return -1, place
         if signatures:  # the signed order stays
             return signed.index(key) if key in signed else len(signed), place
-        return not _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY)), place
+        is_opposed = _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY))
+        if is_opposed and _is_on_existing_single_point(advice, found[key]):
+            return -1, place
+        return not is_opposed, place
 
     for number, key in enumerate(sorted(found, key=rank), 1):
         earlier_id = "" if key in replies else earlier.get(key, "")
@@ -169,6 +173,14 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
         yield NumberedDecision(
             number=number, id=key, decision=found[key], reply=reply, earlier_id=earlier_id
         )
+
+
+def _is_on_existing_single_point(advice: Advice, decision: Decision) -> bool:
+    """Ask only for the site, so that a trade keeps its place when the single point has gone."""
+    clusters = blueprint_of(advice).clusters.values()
+    return decision.topic in described_points.TOPICS and any(
+        cluster.existing and cluster.site in decision.sites for cluster in clusters
+    )
 
 
 def _was_raised_against_advice(decision: Decision, reply: Reply) -> bool:

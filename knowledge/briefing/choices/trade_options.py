@@ -19,10 +19,11 @@ from knowledge.briefing.choices.recommendations import (
     are_test_systems,
     recommendation_for,
     requirements_at_stake,
+    rows_made_worse,
 )
 from knowledge.briefing.decision_kinds import Choice, Edit, Trade
 from knowledge.briefing.grouping import group_by_key
-from knowledge.decisions import DECISIONS
+from knowledge.decisions import DECISIONS, NETWORKS
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.backup import NEW_STORE
 from knowledge.estate.planning.build import blueprint_of
@@ -34,12 +35,19 @@ from knowledge.search.proposals.answers.offsite_backup import (
     COPY_BACKUP,
     place_for_backup_copy,
 )
+from knowledge.search.trials import advice_after
 from knowledge.tables.choices import TradeEntry, trades_by_topic
+from knowledge.terms import Verdict
 
 ALL_INSIDE, SMALL_POOL = "all-controllers-inside", "small-pool"
 SMALL_SERVER, SECOND_SITE, TWO_HOSTS = "small-server", "second-site", "two-hosts"
 ONE_RECOVERY_HOST = "recovery-site-of-one-host"
 _Changes = dict[str, list[Edit]]
+
+SINGLE_PATH, NO_WITNESS, WITNESS = "single-switch", "no-witness", "wishes.witness"
+_SOUND = (Verdict.SUITABLE, Verdict.RECOMMENDED)
+_WITNESSES = ("disk", "cloud", "file-share", "usb-share")
+"""In the order in which we add one: a disk takes no further device, and Azure no location."""
 
 
 def build_trade(
@@ -145,7 +153,24 @@ def _changes_by_choice(advice: Advice, entry: TradeEntry, trade: Trade) -> _Chan
 
 
 def _second_paths_at_all_sites(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
-    return {"two-paths": [edit for site in trade.sites for edit in _second_paths(advice, site)]}
+    edits: list[Edit] = []
+    for site in trade.sites:
+        paths = [*_second_paths(advice, site)]
+        edits += (*paths, *_ports_for_second_paths(advice, site, paths))
+    return {"two-paths": edits}
+
+
+def _witness_that_suits(advice: Advice, trade: Trade, declared: _Changes) -> _Changes:
+    """Take a kind that surely suits the site. The table's share also provides its location."""
+    edits: list[Edit] = []
+    for site in trade.sites:
+        decision = advice.decision("witness", site)
+        suitable = (kind for kind in _WITNESSES if decision.option(kind).low in _SOUND)
+        if kind := next(suitable, None):
+            edits.append((Point("site", (site,), WITNESS), kind))
+        else:
+            edits += (edit for edit in declared["add-witness"] if edit[0].label == site)
+    return {"add-witness": edits}
 
 
 def _two_hosts_only_if_sized(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
@@ -196,7 +221,8 @@ def _backup_copy_where_it_fits(advice: Advice, _: Trade, declared: _Changes) -> 
 
 
 _OPTIONS_THAT_DEPEND_ON_SITES: Mapping[str, Callable[[Advice, Trade, _Changes], _Changes]] = {
-    "single-switch": _second_paths_at_all_sites,
+    SINGLE_PATH: _second_paths_at_all_sites,
+    NO_WITNESS: _witness_that_suits,
     ONE_RECOVERY_HOST: _second_host_per_cluster,
     SMALL_POOL: _two_hosts_only_if_sized,
     ALL_INSIDE: _controller_at_other_site,
@@ -244,6 +270,25 @@ def _second_paths(advice: Advice, site: str) -> Iterator[Edit]:
     for topic, definition in DECISIONS.items():
         if definition.wish and (topic in single or stated.get(definition.wish) == "single-nic"):
             yield Point("site", (site,), definition.wish), _best_redundancy(advice, topic, site)
+
+
+def redundancy_point(site: str, network: str) -> Point:
+    """Return the answer that says how a network of a site is made redundant."""
+    return Point("site", (site,), str(DECISIONS[f"network_redundancy.{network}"].wish))
+
+
+def _ports_for_second_paths(advice: Advice, site: str, paths: Sequence[Edit]) -> Iterator[Edit]:
+    """Yield more ports for hosts whose specified ones cannot take the second paths."""
+    blueprint, changed = blueprint_of(advice), dict(paths)
+    doubled = {kind for kind in NETWORKS if redundancy_point(site, kind) in changed}
+    ports = blueprint.clusters_at(site)[0].host.ports
+    added = sum(port.redundancy == "single-nic" for port in ports if doubled & {*port.networks})
+    present, needed = blueprint.sites[site].stated_adapters, len(ports) + added
+    if not (present and added) or needed <= present:
+        return
+    trial = advice_after(advice, paths)  # the networks may also fit by sharing ports
+    if blueprint_of(trial).clusters_at(site)[0].host.lacks_ports or rows_made_worse(advice, trial):
+        yield Point("site", (site,), "adapters"), needed + needed % 2  # adapters have two ports
 
 
 def _best_redundancy(advice: Advice, topic: str, site: str) -> str | None:

@@ -10,6 +10,7 @@ from facts.versions.earlier_defaults import KEEP_LOCAL, SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
+from knowledge.briefing.choices.described_points import trades_on_missing_witnesses
 from knowledge.briefing.choices.trade_options import (
     ALL_INSIDE,
     ONE_RECOVERY_HOST,
@@ -54,6 +55,7 @@ def trades_of(advice: Advice) -> Iterator[Trade]:
         *_trades_on_site_loss(advice),
         *_trade_on_replicas_as_backup(advice),
         *_trades_on_single_points(advice),
+        *trades_on_missing_witnesses(advice),
         *_trades_on_findings(advice),
         *_trade_on_small_servers(advice),
         *_trade_on_pools_of_two(advice),

@@ -45,9 +45,9 @@ def answers_needed_by_plan(advice: Advice, plan: Plan) -> list[AnswerKey]:
     return [key for key in now if key not in was]
 
 
-def objections_removed_by_plan(advice: Advice, plan: Plan) -> list[Unfollowed]:
+def objections_removed_by_plan(advice: Advice, after: Advice) -> list[Unfollowed]:
     """Return the discouraged wishes that the plan settles, so that its rows tell them."""
-    was, now = (briefing_of(own).blueprint.discouraged_wishes for own in (advice, plan.after))
+    was, now = (briefing_of(own).blueprint.discouraged_wishes for own in (advice, after))
     wishes = (Unfollowed(*wish) for wish in was if wish not in now)
     return [wish for wish in wishes if wish.decision != "guest_layer"]  # two layers are always told
 

@@ -61,7 +61,7 @@ from knowledge.text.sentences import (
     join_sentences,
 )
 
-_NAMED_WITH_VALUES = ("single-switch", "unstated-round-trip")
+_NAMED_WITH_VALUES = ("single-switch", "no-witness", "unstated-round-trip")
 """The topics whose choices set another answer in each design, which their names then give."""
 
 

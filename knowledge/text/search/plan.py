@@ -7,7 +7,11 @@ from functools import partial
 from typing import NamedTuple
 
 from knowledge.advice import Advice
-from knowledge.briefing.answers.opening import decisions_of_plan
+from knowledge.briefing.answers.opening import (
+    decisions_of_plan,
+    improvements_of,
+    numbered_improvements,
+)
 from knowledge.briefing.answers.replies import NumberedDecision
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.outcomes import effect_between
@@ -30,6 +34,7 @@ from knowledge.text.estate.order import MINOR_KINDS
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.estate.verdict import verdict_conditions_text
 from knowledge.text.plan.fixes import FixWriter
+from knowledge.text.plan.improvements import ImprovementWriter
 from knowledge.text.plan.problems import problem_sentences
 from knowledge.text.search.choice_effects import main_additions_text, order_change_text
 from knowledge.text.search.customer_decisions import hints_text
@@ -44,6 +49,8 @@ class PlanRow(NamedTuple):
     concession: str
     work: str
     language: str
+    mark: str = ""
+    """What stands before a change that is not required."""
 
     @property
     def problem(self) -> str:
@@ -65,6 +72,33 @@ def plan_rows(advice: Advice, language: str) -> tuple[PlanRow, ...]:
     """Return a row for each cause in the order of the work, then for each missing answer."""
     rows = (_row(advice, numbered, language) for numbered in decisions_of_plan(advice))
     return advice.once(f"plan rows {language}", lambda: tuple(rows))
+
+
+def improvement_rows(advice: Advice, language: str) -> list[PlanRow]:
+    """Return the rows that follow those of ``plan_rows``, and that no requirement needs."""
+    rows = []
+    for numbered, improvement in numbered_improvements(advice):
+        words, trial = ImprovementWriter(improvement, language), improvement.choice.trial
+        added = main_additions_text([*effect_between(trial.before, trial.after).added], language)
+        order = added and phrase("deciding.order.labelled", language, order=added)
+        rows.append(
+            PlanRow(
+                numbered=numbered,
+                causes=words.problems(),
+                concession="",
+                work=join_sentences([*words.actions(), order], language),
+                language=language,
+                mark=phrase("plan.improve.mark", language),
+            )
+        )
+    return rows
+
+
+def improvements_sentence(advice: Advice, language: str) -> str:
+    """Return how many changes we recommend beyond the requirements; empty if there are none."""
+    if not (count := len(improvements_of(advice))):
+        return ""
+    return phrase(f"plan.improve.summary.{'one' if count == 1 else 'many'}", language, count=count)
 
 
 def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:

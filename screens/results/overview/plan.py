@@ -6,12 +6,20 @@ import streamlit as st
 
 from documents.writing.markdown import table
 from knowledge.advice import Advice
+from knowledge.briefing.answers.opening import improvements_of
 from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
-from knowledge.text.search.plan import PlanRow, plan_outcome_sentence, plan_rows
+from knowledge.text.search.plan import (
+    PlanRow,
+    improvement_rows,
+    improvements_sentence,
+    plan_outcome_sentence,
+    plan_rows,
+)
+from knowledge.text.sentences import join_sentences
 from screens.common.knowledge_links import record_link
 from screens.results import cure
 from screens.results.change_dialog import show_offer_button
@@ -25,16 +33,20 @@ APPLY_ALL = "plan-apply"
 
 def show_plan_table(advice: Advice) -> None:
     """Show the result after the plan, the button that applies it, and a row for each cause."""
-    if (plan := _searched_plan(advice)) is None:
+    plan, language = _searched_plan(advice), current_language()
+    if not (plan or improvements_of(advice)):
         return
-    language = current_language()
+    outcome = join_sentences(
+        [plan_outcome_sentence(advice, language), improvements_sentence(advice, language)], language
+    )
+    rows = [*plan_rows(advice, language), *improvement_rows(advice, language)]
     with st.container(key="result-plan", border=True, gap="xsmall"):
         with st.container(horizontal=True, vertical_alignment="center"):
-            st.markdown(f"**{prose(plan_outcome_sentence(advice, language))}**", width="stretch")
-            cure.show_fields_of_assumed_figures(_worst_miss(advice))
+            st.markdown(f"**{prose(outcome)}**", width="stretch")
+            cure.show_fields_of_assumed_figures(_worst_miss(advice) if plan else ())
             _show_apply_button(advice, plan, ui_text("screens.plan.apply"), APPLY_ALL)
         head = [ui_text(f"plan.column.{key}") for key in ("number", "problem", "change")]
-        st.markdown(table(head, map(_cells, plan_rows(advice, language))))
+        st.markdown(table(head, map(_cells, rows)))
 
 
 def show_plan_line(advice: Advice) -> None:
@@ -49,8 +61,9 @@ def show_plan_line(advice: Advice) -> None:
         cure.show_fields_of_assumed_figures(worst)
         label = ui_text("screens.decide.ways-out")
         st.button(label, key="ways-out", on_click=st.session_state.__setitem__, args=(OPEN, True))
-        if plan:
-            label = ui_text("screens.plan.apply" if len(plan.steps) > 1 else "screens.offer.review")
+        if plan and plan.steps:
+            is_one = _count_changes(advice, plan) == 1
+            label = ui_text("screens.offer.review" if is_one else "screens.plan.apply")
             _show_apply_button(advice, plan, label, "cure-apply")
 
 
@@ -60,20 +73,26 @@ def _worst_miss(advice: Advice) -> tuple[Row, ...]:
 
 def _searched_plan(advice: Advice) -> Plan | None:
     with st.spinner(ui_text("screens.plan.searching")):
+        improvements_of(advice)  # their trials belong under the spinner too
         return plan_of(advice)
+
+
+def _count_changes(advice: Advice, plan: Plan | None) -> int:
+    return len(plan.steps if plan else ()) + len(improvements_of(advice))
 
 
 def _summary(advice: Advice, plan: Plan) -> str:
     first = f"**{prose(plan_rows_of(advice, plan.steps or plan.decisions)[0].change)}**"
-    if len(plan.steps) > 1:
-        return ui_text("screens.plan.first-of", count=len(plan.steps), first=first)
+    if plan.steps and (count := _count_changes(advice, plan)) > 1:
+        return ui_text("screens.plan.first-of", count=count, first=first)
     return first
 
 
-def _show_apply_button(advice: Advice, plan: Plan, label: str, key: str) -> None:
-    if plan.steps:
-        rows = (row for step in plan.steps for row in step.rows)
-        kind = cure.button_type((step.best_fix for step in plan.steps), rows)
+def _show_apply_button(advice: Advice, plan: Plan | None, label: str, key: str) -> None:
+    if _count_changes(advice, plan):
+        steps = plan.steps if plan else ()
+        rows = (row for step in steps for row in step.rows)
+        kind = cure.button_type((step.best_fix for step in steps), rows)
         show_offer_button(label, key, offer_for_plan(advice, plan), type=kind)
 
 
@@ -84,4 +103,5 @@ def _cells(row: PlanRow) -> list[str]:
         for own in row.causes
     )
     concession = f"**{prose(row.concession)}** " if row.concession else ""
-    return [str(row.numbered.number), problem, concession + prose(row.work)]
+    mark = f"*{prose(row.mark)}* " if row.mark else ""
+    return [str(row.numbered.number), problem, mark + concession + prose(row.work)]

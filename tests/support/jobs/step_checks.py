@@ -169,9 +169,14 @@ def assert_choice_acts(advice, numbered, choice):
 
 def assert_plan_delivered(plan, design):
     """A fresh assessment has the status, conditions and order list that the plan told."""
+    assert_all_changes_delivered(plan.after, design)
+
+
+def assert_all_changes_delivered(told, design):
+    """The same for the advice that was told for after the plan and its improvements."""
     applied = fresh_advice(design)
-    assert_same_result(plan.after, applied, "compared with the plan, applying it")
-    _assert_same(_verdict_of(plan.after), _verdict_of(applied), "the plan told another result")
+    assert_same_result(told, applied, "compared with the plan, applying it")
+    _assert_same(_verdict_of(told), _verdict_of(applied), "the plan told another result")
 
 
 def _verdict_of(advice):

@@ -1,0 +1,96 @@
+"""The problem and the change of a row of the plan that no requirement needs; not escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from knowledge.briefing.choices.trade_options import NO_WITNESS, WITNESS, redundancy_point
+from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.improvements import Improvement
+from knowledge.decisions import NETWORKS
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.guidance import guidance
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
+from knowledge.text.estate.refusal_grounds import SourcedText
+
+_TO_STORAGE = "iscsi-host"
+
+
+class ImprovementWriter:
+    """Words one improvement from the answers that it changes."""
+
+    def __init__(self, improvement: Improvement, language: str) -> None:
+        self.trade, self.choice = improvement.trade, improvement.choice
+        self.blueprint = blueprint_of(improvement.choice.trial.before)
+        self.changes, self.language = dict(improvement.choice.changes), language
+
+    def problems(self) -> tuple[SourcedText, ...]:
+        """Return what the site lacks, with the record against it, and then what can happen."""
+        record = guidance()[self.choice.reason.record] if self.choice.reason else None
+        *first, last = (self._phrase(f"{part}.problem", sites) for part, sites in self._parts())
+        whom = display_name_for_subjects(self.blueprint, self.trade.workloads, self.language)
+        risk = phrase(
+            f"trades.{self.trade.topic}.{self.trade.current}.note", self.language, whom=whom
+        )
+        return *map(SourcedText, first), SourcedText(last, record), SourcedText(risk)
+
+    def actions(self) -> Iterator[str]:
+        """Yield the changes, and where their ports come from if the ports are counted."""
+        parts = dict(self._parts())
+        for part, sites in parts.items():
+            yield self._phrase(f"{part}.change", sites)
+        doubling = [*parts.get("storage", ()), *parts.get("networks", ())]
+        raised = self._values_of("adapters")
+        for site, ports in raised.items():
+            change = f"{self.blueprint.sites[site].stated_adapters} → {ports}"
+            hosts = phrase("plan.hosts.0", self.language)
+            who = self._site_names([site])
+            yield phrase("plan.size.adapters", self.language, hosts=hosts, who=who, change=change)
+        counted = (site for site in doubling if self.blueprint.sites[site].stated_adapters)
+        if spare := [site for site in dict.fromkeys(counted) if site not in raised]:
+            yield self._phrase("ports-suffice", spare)
+
+    def _parts(self) -> Iterator[tuple[str, list[str]]]:
+        """Yield each kind of single point with the sites that have it."""
+        if self.trade.topic == NO_WITNESS:
+            yield "witness", [*self.trade.sites]
+            return
+        parts = [("switch", site) for site in self._values_of("switches")]
+        parts += (
+            ("storage" if kind == _TO_STORAGE else "networks", site)
+            for site in self.trade.sites
+            for kind in self._doubled_networks([site])
+        )
+        yield from group_by_key(dict.fromkeys(parts)).items()
+
+    def _doubled_networks(self, sites: Iterable[str]) -> list[str]:
+        return [
+            kind
+            for kind in NETWORKS
+            if any(redundancy_point(site, kind) in self.changes for site in sites)
+        ]
+
+    def _values_of(self, question: str) -> dict[str, object]:
+        return {at.label: value for at, value in self.changes.items() if at.question == question}
+
+    def _site_names(self, sites: Iterable[str]) -> str:
+        return display_name_for_subjects(self.blueprint, sites, self.language, "site")
+
+    def _phrase(self, key: str, sites: list[str]) -> str:
+        networks = (
+            phrase(f"settings.network.{kind}", self.language)
+            for kind in self._doubled_networks(sites)
+            if kind != _TO_STORAGE
+        )
+        witnesses = (
+            phrase(f"plan.improve.witness.{kind}", self.language)
+            for kind in self._values_of(WITNESS).values()
+        )
+        return phrase(
+            f"plan.improve.{key}",
+            self.language,
+            sites=self._site_names(sites),
+            networks=join_names_with_and(networks, self.language),
+            witness=next(witnesses, ""),
+        )
