@@ -73,8 +73,9 @@ def _worst_miss(advice: Advice) -> tuple[Row, ...]:
 
 def _searched_plan(advice: Advice) -> Plan | None:
     with st.spinner(ui_text("screens.plan.searching")):
+        plan = plan_of(advice)
         improvements_of(advice)  # their trials belong under the spinner too
-        return plan_of(advice)
+        return plan
 
 
 def _count_changes(advice: Advice, plan: Plan | None) -> int:
