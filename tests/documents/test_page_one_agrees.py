@@ -15,7 +15,7 @@ from documents.handover.word import layout, styles
 from documents.handover.word.document import WordDocument
 from documents.writing.context import Context
 from documents.writing.markdown import join_blocks
-from knowledge.briefing.answers.opening import decisions_of_plan
+from knowledge.briefing.answers.opening import decisions_of_plan, improvements_of
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Fault
 from knowledge.briefing.incidents import (
@@ -161,7 +161,7 @@ class TestAgreement:
         assert list(dict.fromkeys(shown)) == list(dict.fromkeys(expected))
         _, *problems = table_with(found, "plan.column.problem", 1, language)
         planned = [own.decision for own in decisions_of_plan(random_advice(*design))]
-        assert bool(problems) == bool(planned)
+        assert bool(problems) == bool(planned or improvements_of(random_advice(*design)))
         for miss in briefing.misses[:1]:
             if planned and miss.rows[0].status.is_known:  # the plan's table names the problems
                 faults = (own for own in planned if isinstance(own, Fault))
