@@ -51,7 +51,8 @@ improve.networks.problem: {en: "Each host at {sites} has one path for {networks}
 improve.networks.change: {en: "Give each host at {sites} a second path for {networks}.", ja: "{sites}の各ホストで、{networks}用のネットワークを二重化する。"}
 improve.ports-suffice: {en: "The hosts at {sites} have enough ports.", ja: "{sites}のホストは、既存の NIC ポートで足りる。"}
 improve.witness.problem: {en: "The cluster at {sites} has no quorum witness.", ja: "{sites}のクラスターにクォーラム監視がない。"}
-improve.witness.change: {en: "Add {witness} to the cluster at {sites}.", ja: "{sites}のクラスターに{witness}を追加する。"}
+improve.witness.change: {en: "Add {kind} to the cluster at {sites}.", ja: "{sites}のクラスターに{kind}を追加する。"}
+improve.witness.away: {en: "It needs a third location.", ja: "設置先として、第 3 の拠点が必要である。"}
 improve.witness.disk: {en: a disk witness, ja: ディスク監視}
 improve.witness.cloud: {en: a cloud witness, ja: クラウド監視}
 improve.witness.file-share: {en: a file share witness, ja: ファイル共有監視}

@@ -54,7 +54,7 @@ no-witness: {en: Quorum witness, ja: クォーラム監視の追加}
 no-witness.without: {en: "No witness.", ja: "クォーラム監視は構成しない。"}
 no-witness.without.note: {en: "The cluster can lose its quorum when several hosts fail.", ja: "複数のホストが故障すると、クォーラムを失ってクラスターが停止するおそれがある。"}
 no-witness.add-witness: {en: "Add a witness.", ja: "クォーラム監視を追加する。"}
-no-witness.add-witness.note: {en: "Its vote decides when only half of the hosts remain.", ja: "稼働中のホストが半数になっても、監視の 1 票でクォーラムを維持できる。"}
+no-witness.add-witness.note: {en: "Its vote decides when only half of the hosts remain.", ja: "稼働中のホストが半数になっても、クォーラム監視の 1 票で過半数を維持できる。"}
 single-isolation: {en: "Failure of the WAN link", ja: "回線断への備え"}
 single-isolation.use-the-line: {en: "Sign in over the WAN link.", ja: "認証は回線経由とする。"}
 single-isolation.use-the-line.note: {en: "Its failure can stop {whom}.", ja: "回線断の間は、{whom}が停止するおそれがある。"}

@@ -76,6 +76,13 @@ def test_apply_all_records_each_row_and_gives_the_told_order(design):
     assert_all_changes_delivered(advice_after_all_changes(result.advice), applied)
 
 
+def test_a_share_for_two_buildings_says_that_it_needs_a_third_location():
+    answers = {"host_release": 2025, "host_count": 4, "witness": "{two_places: yes, azure: no}"}
+    (row,) = rows_of(office(NO_WITNESS, ON_S2D, answers))
+    assert "file share witness" in row["change"]
+    assert "third location" in row["change"]
+
+
 def test_path_and_switch_share_one_row():
     (row,) = rows_of(office(ONE_PATH, ONE_SWITCH))
     assert "second switch" in row["change"]
@@ -165,3 +172,23 @@ def test_page_one_marks_the_last_row_and_tells_it_once(faults, language, mark):
     rows = [line for line in page.splitlines() if line.startswith(("| 1 |", "| 2 |"))]
     assert [mark in row for row in rows] == [False] * (len(faults) - 1) + [True]
     assert page.count("MPIO") == 1
+
+
+def test_a_shortage_at_one_of_two_sites_hides_neither_path():
+    design = office(ONE_PATH, SHORT)
+    other = office(ONE_SWITCH)
+    apps = other.workloads[0]
+    design = replace(
+        design,
+        sites=(*design.sites, replace(other.sites[0], name="Depot")),
+        workloads=(
+            *design.workloads,
+            replace(apps, name="Stock", answers={**apps.answers, "site": "Depot"}),
+        ),
+    )
+    result = assess(design)
+    after = reopened(design_with_plan(result.advice))
+    assert after.advice.design.site("Depot").answers["switches"] == 2
+    assert after.advice.design.site("Office").answers["networks.iscsi-host.redundancy"] == "mpio"
+    assert after.to_dict()["order"] == result.to_dict()["improvements"]["order"]
+    assert not after.to_dict()["unmatched_answers"]

@@ -8,6 +8,7 @@ from knowledge.briefing.choices.trade_options import NO_WITNESS, WITNESS, redund
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.improvements import Improvement
 from knowledge.decisions import NETWORKS
+from knowledge.estate.blueprint.model import Location
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import phrase
@@ -40,6 +41,11 @@ class ImprovementWriter:
         parts = dict(self._parts())
         for part, sites in parts.items():
             yield self._phrase(f"{part}.change", sites)
+        after = blueprint_of(self.choice.trial.after)
+        for site in parts.get("witness", ()):
+            witnesses = filter(None, (cluster.witness for cluster in after.clusters_at(site)))
+            if any(new.location is Location.THIRD and new.kind != "cloud" for new in witnesses):
+                yield phrase("plan.improve.witness.away", self.language)
         doubling = [*parts.get("storage", ()), *parts.get("networks", ())]
         raised = self._values_of("adapters")
         for site, ports in raised.items():
@@ -92,5 +98,5 @@ class ImprovementWriter:
             self.language,
             sites=self._site_names(sites),
             networks=join_names_with_and(networks, self.language),
-            witness=next(witnesses, ""),
+            kind=next(witnesses, ""),
         )
