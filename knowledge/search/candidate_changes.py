@@ -44,7 +44,7 @@ from knowledge.search.candidate_capacity import (
     changes_for_missed_capacity,
     changes_moving_partners_apart,
 )
-from knowledge.search.candidate_platforms import changes_to_host_platform
+from knowledge.search.candidate_platforms import changes_adding_witness, changes_to_host_platform
 from knowledge.search.change_builders import Changes as Changes
 from knowledge.search.change_builders import (
     larger_figure_or_plan,
@@ -263,6 +263,8 @@ def _changes_for_missed_support(blueprint: Blueprint, row: Row) -> Iterator[Chan
     if row.reason in (Cause.EDITION_TOO_SMALL, Cause.EDITION_WITHOUT_GROUPS):
         # Standard may be enough, and costs far less
         yield workload_change(row.workload, "sql_edition", "standard")
+    if row.reason == Cause.TOO_FEW_HOSTS and cluster.clustered and cluster.witness is None:
+        yield from changes_adding_witness(blueprint, cluster)  # its vote may replace a host's
     if row.reason in simple:
         yield simple[row.reason]
         if row.reason == Cause.DATABASE_MIRRORED:  # the product may refuse a basic group too

@@ -31,10 +31,7 @@ def changes_to_host_platform(blueprint: Blueprint, cluster: Cluster, row: Row) -
     causes = {step.cause for step in row.chain}
     if Cause.CLUSTER_STOPS in causes:
         if cluster.existing and cluster.witness is None:
-            on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
-            if not on_disk and blueprint.sites[cluster.site].reaches_azure:
-                yield site_change(cluster, "wishes.witness", "cloud")
-            yield site_change(cluster, "wishes.witness", "disk" if on_disk else "file-share")
+            yield from changes_adding_witness(blueprint, cluster)
         any_witness = site_change(cluster, "wishes.witness", "none")
         yield site_change(cluster, "witness.share", "outside") | any_witness
         if cluster.stretched:  # there may be no third location for a share
@@ -57,6 +54,14 @@ def changes_to_host_platform(blueprint: Blueprint, cluster: Cluster, row: Row) -
         ) < release_sort_key(first):
             pool |= site_change(cluster, "host_release", first)
         yield pool | hosts
+
+
+def changes_adding_witness(blueprint: Blueprint, cluster: Cluster) -> Iterator[Changes]:
+    """Yield a disk witness where the storage allows one; else one in the cloud, then a share."""
+    on_disk = cluster.storage.kind not in ("s2d", "smb3") and not cluster.stretched
+    if not on_disk and blueprint.sites[cluster.site].reaches_azure:
+        yield site_change(cluster, "wishes.witness", "cloud")
+    yield site_change(cluster, "wishes.witness", "disk" if on_disk else "file-share")
 
 
 def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Changes]:

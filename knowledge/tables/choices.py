@@ -22,6 +22,7 @@ _TOPICS_BESIDE_FINDINGS = (
     "site-loss",
     "single-switch",
     "no-witness",
+    "ageing-hosts",
     "single-isolation",
     "basic-group",
 )

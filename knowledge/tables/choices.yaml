@@ -48,6 +48,10 @@
   recommend: [add-witness, witness-always-from-2012r2]
   settles: [few-nodes-without-witness]
   kept_by: declined
+- topic: ageing-hosts
+  choices: {stay: {}, upgrade-hosts: {host_release: latest}}
+  recommend: [upgrade-hosts, support-near-its-end]
+  kept_by: declined
 - topic: single-isolation
   holds: [local_controller]
   choices: {use-the-line: {}, local-controller: {local_controller: add}}

@@ -41,8 +41,8 @@ no-steps: {en: "The problems are listed below; we have no change of the design t
 
 # The rows that no requirement needs.
 improve.mark: {en: "Not required:", ja: "任意:"}
-improve.summary.one: {en: "Beyond the requirements, we recommend one change against a single point of failure.", ja: "要件上は必須でないが、単一障害点への対策を 1 件推奨する。"}
-improve.summary.many: {en: "Beyond the requirements, we recommend {count} changes against single points of failure.", ja: "要件上は必須でないが、単一障害点への対策を{count}件推奨する。"}
+improve.summary.one: {en: "Beyond the requirements, we recommend one change that removes a weak point.", ja: "要件上は必須でないが、弱点を解消する対策を 1 件推奨する。"}
+improve.summary.many: {en: "Beyond the requirements, we recommend {count} changes that remove weak points.", ja: "要件上は必須でないが、弱点を解消する対策を{count}件推奨する。"}
 improve.switch.problem: {en: "The hosts at {sites} are connected to one switch.", ja: "{sites}のホストを接続するスイッチが 1 台しかない。"}
 improve.switch.change: {en: "Add a second switch at {sites}, and connect each host to both.", ja: "{sites}にスイッチを 1 台追加し、各ホストを両方に接続する。"}
 improve.storage.problem: {en: "Each host at {sites} has one path to the storage.", ja: "{sites}の各ホストからストレージへの経路が 1 つしかない。"}
@@ -50,6 +50,7 @@ improve.storage.change: {en: "Give each host at {sites} a second iSCSI path, wit
 improve.networks.problem: {en: "Each host at {sites} has one path for {networks}.", ja: "{sites}の各ホストでは、{networks}用のネットワークが冗長化されていない。"}
 improve.networks.change: {en: "Give each host at {sites} a second path for {networks}.", ja: "{sites}の各ホストで、{networks}用のネットワークを二重化する。"}
 improve.ports-suffice: {en: "The hosts at {sites} have enough ports.", ja: "{sites}のホストは、既存の NIC ポートで足りる。"}
+improve.release.problem: {en: "The hosts at {sites} run a release whose regular support is ending or has ended.", ja: "{sites}のホストの OS は、通常のサポートが終了間近、または終了済みである。"}
 improve.witness.problem: {en: "The cluster at {sites} has no quorum witness.", ja: "{sites}のクラスターにクォーラム監視がない。"}
 improve.witness.change: {en: "Add {kind} to the cluster at {sites}.", ja: "{sites}のクラスターに{kind}を追加する。"}
 improve.witness.away: {en: "It needs a third location.", ja: "設置先として、第 3 の拠点が必要である。"}

@@ -52,6 +52,11 @@ single-switch.one-path: {en: "A single path.", ja: "経路は 1 つとする。"
 single-switch.one-path.note: {en: "One failed switch can stop {whom}.", ja: "スイッチ 1 台の障害で、{whom}が停止するおそれがある。"}
 single-switch.two-paths: {en: "Two paths over two switches.", ja: "2 台のスイッチで経路を二重化する。"}
 single-switch.two-paths.note: {en: "The VMs stay connected when one switch fails.", ja: "スイッチ 1 台が故障しても、通信を継続できる。"}
+ageing-hosts: {en: Upgrade of the hosts, ja: ホストのアップグレード}
+ageing-hosts.stay: {en: "Stay on the present release.", ja: "現在のバージョンを使い続ける。"}
+ageing-hosts.stay.note: {en: "Once support has ended, security updates are paid for or no longer come.", ja: "サポート終了後のセキュリティ更新は、有償になるか、提供されなくなる。"}
+ageing-hosts.upgrade-hosts: {en: "Upgrade to the latest release.", ja: "最新のバージョンにアップグレードする。"}
+ageing-hosts.upgrade-hosts.note: {en: "The hosts keep getting security updates.", ja: "ホストは引き続きセキュリティ更新を受けられる。"}
 no-witness: {en: Quorum witness, ja: クォーラム監視の追加}
 no-witness.without: {en: "No witness.", ja: "クォーラム監視は構成しない。"}
 no-witness.without.note: {en: "The cluster can lose its quorum when several hosts fail.", ja: "複数のホストが故障すると、クォーラムを失ってクラスターが停止するおそれがある。"}
@@ -122,6 +127,7 @@ why.checkpoints-are-no-backup: {en: "A checkpoint depends on the disks of its VM
 why.limit-under-restart: {en: "The RTO follows from the needs of the business.", ja: "RTO は業務上の必要性から決めるべきものである。"}
 why.site-loss: {en: "A backup at the site is lost together with it.", ja: "サイト内のバックアップは被災時に失われる。"}
 why.single-switch: {en: "No switch or adapter should be a single point of failure.", ja: "スイッチや NIC が単一障害点になることを避けられる。"}
+why.ageing-hosts: {en: "Hosts should be on a supported release before their support ends.", ja: "サポートが終了する前に、ホストをサポート対象のバージョンへ移行する必要がある。"}
 why.no-witness: {en: "Microsoft recommends a witness for every cluster.", ja: "Microsoft は、すべてのクラスターにクォーラム監視を構成することを推奨している。"}
 why.single-isolation: {en: "No requirement asks for sign-in while the WAN link is down.", ja: "回線断の間も認証を継続する要件はない。"}
 why.single-domain-controller: {en: "Microsoft recommends at least two for each domain, on different hosts.", ja: "Microsoft は、ドメインごとに 2 台以上を別々のホストに置くことを推奨している。"}

@@ -184,6 +184,32 @@ def test_an_old_guest_gets_a_release_that_all_its_hosts_run(hosts, recovery_host
 
 
 @pytest.mark.sweep
+@pytest.mark.parametrize("recovery_hosts", [2016, 2019])
+def test_ageing_hosts_are_a_row_of_their_own_with_the_recovery_site_first(recovery_hosts):
+    system = f"product: other, guest_system: 2012R2, {REPLICATED}"
+    design = design_from(TWO_SITES % (2016, recovery_hosts, "same-domain", system))
+    (row,) = assess(design).to_dict()["improvements"]["changes"]
+    assert "Upgrade Colo first" in row["change"]
+    after = after_plan(design)
+    assert {cluster.host.release for cluster in after.assessment.blueprint.clusters.values()} == {
+        "2025"
+    }
+    assert after.status == "met"
+    assert assess(choose(design, row["decision"], "stay")).to_dict()["improvements"] is None
+
+
+@pytest.mark.sweep
+def test_two_spare_hosts_get_a_witness_and_not_a_fifth_server():
+    advice = advice_on(f"""
+sites:
+- {{name: Mill, {EXISTING}, host_release: 2022, shared_storage: {{fc-san: yes}}, host_count: 4,
+   spare_hosts: 2, wishes: {{witness: nothing}}, local_controller: outside}}
+workloads: [{{name: Apps, site: Mill, product: other, processors: 2, memory: 16, disk_gb: 200}}]
+""")
+    assert changes_of_plan(advice) == [{("Mill", "wishes.witness"): "disk"}]
+
+
+@pytest.mark.sweep
 def test_hosts_are_upgraded_together_with_those_that_keep_their_replicas():
     system = f"product: other, {REPLICATED}"
     advice = advice_on(TWO_SITES % ("2012R2", "2012R2", "same-domain", system))

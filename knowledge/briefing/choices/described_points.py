@@ -1,4 +1,4 @@
-"""The trades on single points of failure that the user has described at an existing site."""
+"""The trades on weak points of an existing site: single points of failure, and ageing hosts."""
 
 from __future__ import annotations
 
@@ -6,10 +6,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from math import inf
 
+from facts.releases import HOST_RELEASES
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.trade_options import (
+    AGEING_HOSTS,
     NO_WITNESS,
     SINGLE_PATH,
     WITNESS,
@@ -22,15 +24,21 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point
+from knowledge.search.cure_goal import firm_warnings
 
-TOPICS = (SINGLE_PATH, NO_WITNESS)
+TOPICS = (SINGLE_PATH, NO_WITNESS, AGEING_HOSTS)
+_SUPPORT_ENDS = ("hosts-near-end-of-support", "hosts-on-paid-updates")
 _FEWEST_HOSTS_WITHOUT_WITNESS = 3
 """A smaller cluster needs its witness, and so gets a fix."""
 
 
 def sites_described_with(advice: Advice, topic: str) -> list[str]:
-    """Return the existing sites of which the user has said that they have this single point."""
-    is_described = _has_stated_single_path if topic == SINGLE_PATH else _has_stated_no_witness
+    """Return the existing sites of which the user has said that they have this weak point."""
+    is_described = {
+        SINGLE_PATH: _has_stated_single_path,
+        NO_WITNESS: _has_stated_no_witness,
+        AGEING_HOSTS: _stays_on_ending_release,
+    }[topic]
     blueprint = blueprint_of(advice)
     return [
         site
@@ -60,8 +68,15 @@ def _has_stated_no_witness(advice: Advice, site: str) -> bool:
     )
 
 
+def _stays_on_ending_release(advice: Advice, site: str) -> bool:
+    """Hosts without any support are refused, and so get a fix."""
+    is_moving = advice.design.site(site).answers.get("upgrade_to") in HOST_RELEASES
+    findings = (noted for noted in firm_warnings(advice) if noted.id in _SUPPORT_ENDS)
+    return not is_moving and any(noted.name == site for noted in findings)
+
+
 def is_on_described_point(advice: Advice, decision: Decision) -> bool:
-    """Tell whether a decision is about a single point that the user has described."""
+    """Tell whether a decision is about a weak point that the user has described."""
     return decision.topic in TOPICS and any(
         site in decision.sites for site in sites_described_with(advice, decision.topic)
     )
@@ -71,6 +86,12 @@ def trades_on_missing_witnesses(advice: Advice) -> Iterator[Trade]:
     """Yield a trade for each existing site whose cluster runs without a witness, and can."""
     for site in sites_described_with(advice, NO_WITNESS):
         yield build_trade(advice, NO_WITNESS, facts=[site], sites=[site])
+
+
+def trade_on_ageing_hosts(advice: Advice) -> Iterator[Trade]:
+    """Yield one trade for all existing sites whose release is about to lose its support."""
+    if sites := sites_described_with(advice, AGEING_HOSTS):
+        yield build_trade(advice, AGEING_HOSTS, facts=sites, sites=sites)
 
 
 def trades_on_paths_behind_shortage(advice: Advice, raised: Iterable[Trade]) -> Iterator[Trade]:

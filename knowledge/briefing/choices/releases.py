@@ -43,7 +43,7 @@ def on_supported_releases(
     ):
         if _is_ending(advice, point, str(changed.get(point) or answer_at(advice, point).value)):
             changed[point] = latest
-    changed |= _recovery_hosts_following(advice, changed)
+    changed |= recovery_hosts_following(advice, changed)
     return tuple((changed | dict(_guests_that_fit(advice, changed))).items())
 
 
@@ -59,7 +59,7 @@ def _host_release(advice: Advice, changed: _Answers, site: str) -> str:
     return str(changed.get(point) or blueprint_of(advice).clusters_at(site)[0].host.release)
 
 
-def _recovery_hosts_following(advice: Advice, changed: _Answers) -> dict[Point, Value | None]:
+def recovery_hosts_following(advice: Advice, changed: _Answers) -> dict[Point, Value | None]:
     """Return the upgrade of the hosts whose replicas would otherwise no longer start."""
     blueprint, found = blueprint_of(advice), dict[Point, Value | None]()
     for workload in blueprint.workloads.values():
@@ -67,9 +67,12 @@ def _recovery_hosts_following(advice: Advice, changed: _Answers) -> dict[Point, 
         if not (new and copy and copy.kind_entry.copies_whole_machines):
             continue
         site = blueprint.clusters[copy.target].site
-        point, old = Point("site", (site,), _HOSTS), _host_release(advice, changed | found, site)
+        point, old = (
+            Point("site", (site,), _HOSTS),
+            _host_release(advice, {**changed, **found}, site),
+        )
         is_older = is_release(old) and release_sort_key(old) < release_sort_key(str(new))
-        if is_older and not advice.is_proposed(*point.key):
+        if is_older and not advice.is_proposed("site", site, _HOSTS):
             found[point] = new
     return found
 

@@ -21,6 +21,7 @@ from knowledge.briefing.choices.recommendations import (
     requirements_at_stake,
     rows_made_worse,
 )
+from knowledge.briefing.choices.releases import recovery_hosts_following
 from knowledge.briefing.decision_kinds import Choice, Edit, Trade
 from knowledge.briefing.grouping import group_by_key
 from knowledge.decisions import DECISIONS, NETWORKS
@@ -46,6 +47,7 @@ IN_AZURE = "azure"
 _Changes = dict[str, list[Edit]]
 
 SINGLE_PATH, NO_WITNESS, WITNESS = "single-switch", "no-witness", "wishes.witness"
+AGEING_HOSTS = "ageing-hosts"
 _SOUND = (Verdict.SUITABLE, Verdict.RECOMMENDED)
 _WITNESSES = ("disk", "cloud", "file-share", "usb-share")
 """In the order in which we add one: a disk takes no further device, and Azure no location."""
@@ -176,6 +178,11 @@ def _witness_that_suits(advice: Advice, trade: Trade, declared: _Changes) -> _Ch
     return {"add-witness": edits}
 
 
+def _upgrade_with_recovery_hosts(advice: Advice, _: Trade, declared: _Changes) -> _Changes:
+    changes = dict(declared["upgrade-hosts"])
+    return {"upgrade-hosts": [*(changes | recovery_hosts_following(advice, changes)).items()]}
+
+
 def _two_hosts_only_if_sized(advice: Advice, trade: Trade, _: _Changes) -> _Changes:
     is_sized = all(buys_one_sized_cluster(advice, site) for site in trade.sites)
     return {} if is_sized else {TWO_HOSTS: []}
@@ -228,6 +235,7 @@ def _backup_copy_where_it_fits(advice: Advice, _: Trade, declared: _Changes) -> 
 _OPTIONS_THAT_DEPEND_ON_SITES: Mapping[str, Callable[[Advice, Trade, _Changes], _Changes]] = {
     SINGLE_PATH: _second_paths_at_all_sites,
     NO_WITNESS: _witness_that_suits,
+    AGEING_HOSTS: _upgrade_with_recovery_hosts,
     ONE_RECOVERY_HOST: _second_host_per_cluster,
     SMALL_POOL: _two_hosts_only_if_sized,
     ALL_INSIDE: _controller_at_other_site,

@@ -10,7 +10,10 @@ from facts.versions.earlier_defaults import KEEP_LOCAL, SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.declared_changes import is_stated, sites_of
-from knowledge.briefing.choices.described_points import trades_on_missing_witnesses
+from knowledge.briefing.choices.described_points import (
+    trade_on_ageing_hosts,
+    trades_on_missing_witnesses,
+)
 from knowledge.briefing.choices.trade_options import (
     ALL_INSIDE,
     IN_AZURE,
@@ -58,6 +61,7 @@ def trades_of(advice: Advice) -> Iterator[Trade]:
         *_trade_on_replicas_as_backup(advice),
         *_trades_on_single_points(advice),
         *trades_on_missing_witnesses(advice),
+        *trade_on_ageing_hosts(advice),
         *_trades_on_findings(advice),
         *_trade_on_small_servers(advice),
         *_trade_on_pools_of_two(advice),

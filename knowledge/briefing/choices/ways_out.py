@@ -158,12 +158,14 @@ def works_as_it_is(advice: Advice, decision: Refused | Missed, way: Choice) -> b
     if on_supported_releases(advice, decision, way.changes) != way.changes:
         return False
     trial = advice_after_untried_fix(advice, way)
-    left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
     return not (
-        left
-        or _missed_or_worse_row(advice, decision, trial)
-        or _copies_controllers(advice, decision, trial)
+        _has_fault_left(advice, decision, trial) or _copies_controllers(advice, decision, trial)
     )
+
+
+def _has_fault_left(advice: Advice, decision: Refused | Missed, trial: Advice) -> bool:
+    left = _obstacles_of(advice, decision, root_cause_obstacles(trial))
+    return bool(left or _missed_or_worse_row(advice, decision, trial))
 
 
 def _copies_controllers(advice: Advice, decision: Refused | Missed, trial: Advice) -> bool:
@@ -185,18 +187,16 @@ def _obstacles_of(
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
     """Return a way with the further changes that it needs; None if it does not work."""
-    # A way that works gets its proposal afterwards. Only a change of platform needs one here, and
-    # a shorter link may allow one.
+    # A proposal takes many advices, so only a way that works without one gets it. The exception is
+    # a change of platform, and a shorter link may allow one.
     changes_link = any(point.entity == "link" for point, _ in way.changes)
     changes_platform = changes_link or decision.sites or _single_hosts_to_leave(advice, decision)
     for _ in range(_MAX_STEPS):
         edits = without_second_nodes(advice, way.changes)
         way = replace(way, changes=on_supported_releases(advice, decision, edits))
-        trial = (
-            advice_after_untried_fix(advice, way)
-            if changes_platform
-            else advice_after(advice, way.changes)
-        )
+        trial = None if changes_platform else advice_after(advice, way.changes)
+        if trial is None or not _has_fault_left(advice, decision, trial):
+            trial = advice_after_untried_fix(advice, way)
         further: Iterable[_Edits]
         if left := _obstacles_of(advice, decision, root_cause_obstacles(trial)):
             # Searching again for an obstacle that the way itself has raised would take too long.

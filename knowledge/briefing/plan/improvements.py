@@ -1,4 +1,4 @@
-"""The last rows of the plan: changes that no requirement needs, each against a single point."""
+"""The last rows of the plan: changes that no requirement needs, each against a weak point."""
 
 from __future__ import annotations
 

@@ -4,9 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from knowledge.briefing.choices.trade_options import NO_WITNESS, WITNESS, redundancy_point
+from knowledge.briefing.choices.trade_options import (
+    AGEING_HOSTS,
+    NO_WITNESS,
+    WITNESS,
+    redundancy_point,
+)
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.improvements import Improvement
+from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.decisions import NETWORKS
 from knowledge.estate.blueprint.model import Location
 from knowledge.estate.planning.build import blueprint_of
@@ -14,6 +20,7 @@ from knowledge.guidance import guidance
 from knowledge.text.catalogue import phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
 from knowledge.text.estate.refusal_grounds import SourcedText
+from knowledge.text.plan.fixes import FixWriter
 
 _TO_STORAGE = "iscsi-host"
 
@@ -38,6 +45,10 @@ class ImprovementWriter:
 
     def actions(self) -> Iterator[str]:
         """Yield the changes, and where their ports come from if the ports are counted."""
+        if self.trade.topic == AGEING_HOSTS:
+            fix = FixWriter(NetFix(self.choice.trial.before, self.choice), self.language)
+            yield from (*fix.actions(), *fix.caveats(with_risks=False))
+            return
         parts = dict(self._parts())
         for part, sites in parts.items():
             yield self._phrase(f"{part}.change", sites)
@@ -58,9 +69,9 @@ class ImprovementWriter:
             yield self._phrase("ports-suffice", spare)
 
     def _parts(self) -> Iterator[tuple[str, list[str]]]:
-        """Yield each kind of single point with the sites that have it."""
-        if self.trade.topic == NO_WITNESS:
-            yield "witness", [*self.trade.sites]
+        """Yield each kind of weak point with the sites that have it."""
+        if part := {NO_WITNESS: "witness", AGEING_HOSTS: "release"}.get(self.trade.topic):
+            yield part, [*self.trade.sites]
             return
         parts = [("switch", site) for site in self._values_of("switches")]
         parts += (
