@@ -21,9 +21,9 @@
   rare: true
   unknown: false
   words:
-    as-listed: {en: As in the list of VMs, ja: 仮想マシン一覧のとおり}
+    not-stated: {en: As in the list of VMs, ja: 仮想マシン一覧のとおり}
     different: {en: On different hosts, ja: 別々のホスト}
-  default: as-listed
+  default: not-stated
   label: {en: "Hosts of redundant VMs", ja: "冗長構成の仮想マシンの配置先"}
   title: {en: "On which hosts do the redundant VMs run?", ja: "冗長構成の仮想マシンは、どのホストで稼働しますか"}
   help:

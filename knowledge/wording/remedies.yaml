@@ -258,7 +258,6 @@ exact.fibre_channel_paths.equal: {en: "connect {who} to a Fibre Channel array wi
 exact.fibre_channel_paths.alua: {en: "connect {who} to a Fibre Channel array with ALUA", ja: "{who}を ALUA の FC ストレージに接続する"}
 exact.nodes_on_one_host.if-needed: {en: "let two nodes of {who} share a host if necessary", ja: "やむを得ない場合は、{who}のノードの同一ホストでの稼働を許容する"}
 exact.nodes_on_one_host.never: {en: "always keep the nodes of {who} on different hosts", ja: "{who}のノードを常に別々のホストに配置する"}
-exact.partner_hosts.as-listed: {en: "leave the VMs of {who} on their listed hosts", ja: "{who}の仮想マシンを一覧のホストに配置したままにする"}
 exact.shared_data_backup.from-host: {en: "back up the shared data of {who} from the hosts", ja: "{who}の共有データをホスト側からバックアップする"}
 exact.farm.addresses.static: {en: "give the VMs of {who} static IP addresses in one subnet", ja: "{who}の仮想マシンに同じサブネットの固定 IP アドレスを設定する"}
 exact.farm.addresses.dhcp: {en: "assign the IP addresses of {who} by DHCP", ja: "{who}の IP アドレスを DHCP で取得する"}

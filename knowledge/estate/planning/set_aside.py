@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from facts.answers import ASSUMED, GIVEN, NOT_ASKED, Answer, blocking_answers, resolve
 from facts.design import Design
+from facts.pairs import PARTNER_HOSTS
 from facts.question_bank import PROPOSE, UNKNOWN, Question, Value, by_id
 from facts.tiers import may_require_restore
 from knowledge.advice import Advice
@@ -137,6 +138,7 @@ def _answers_on_unbuilt_parts(advice: Advice) -> Iterator[SetAside]:
                 alike.setdefault((own.entity, key, answer.value), []).append(own.name)
     for (entity, key, value), names in sorted(alike.items(), key=str):
         kind = "outdated" if key in MEASURED.values() else _UNBUILT[entity]
+        kind = "no-part" if key == PARTNER_HOSTS else kind
         yield SetAside(kind, entity, tuple(sorted(names)), by_id(entity)[key], value, ())
 
 
@@ -149,6 +151,8 @@ def _unused_questions(advice: Advice, own: _EntityAnswers) -> Iterator[str]:
         yield from unused_link_questions(blueprint, link)
     elif own.entity == "workload" and own.name in blueprint.workloads:
         yield from unused_workload_questions(blueprint.workloads[own.name])
+        if not any(vm.host for vm in advice.design.workload(own.name).machines):
+            yield PARTNER_HOSTS
 
 
 def _is_used_although_not_asked(ignored: SetAside, site: str, answers: Answers) -> bool:

@@ -66,10 +66,10 @@
 
 - id: relative-weights-of-networks
   en: >-
-    A switch weighs 900-2200 and a port 25-60; a Fibre Channel switch 1500-3000 and an HBA port
-    120-240. A load balancer weighs 1000-3500, a witness 30-250, a USB device server 50-300, a Mbps
-    of WAN link 10-50, a link between buildings 1500-6000, a TB of backup 25-70, a VM in Azure
-    300-420, a TB there 400-900, and a domain controller there with its VPN 1500-3500.
+    Weights: switch 900-2200, port 25-60; FC switch 1500-3000, HBA port 120-240; load balancer
+    1000-3500; witness 30-250; USB device server 50-300; Mbps of WAN 10-50; link between buildings
+    1500-6000; TB of backup 25-70. In Azure: VM 300-420, TB 400-900, domain controller with its VPN
+    1500-3500.
   ja: スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、USB サーバー 50-300、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70、Azure は 1 台 300-420、1 TB 400-900、ドメイン コントローラー (VPN を含む) 1500-3500 とする。
   sources:
     - {id: failover-cluster-topologies, section: Introduction}

@@ -162,9 +162,19 @@ def assert_choice_acts(advice, numbered, choice):
     )
     assert was != now, f"{name} changes nothing"
     if effect := effect_of_choice(advice, numbered, choice):
-        assert_same_result(effect.after, after, f"compared with its effect, {name}")
+        # The effect of a fix is told for its place in the plan, after all earlier steps.
+        is_later_step = choice.earlier_steps and not choice.withdraws
+        told_for = _after_earlier_steps(advice, choice) if is_later_step else after
+        assert_same_result(effect.after, told_for, f"compared with its effect, {name}")
     made = {own.id for own in numbered_decisions(after) if own.is_made}
     assert numbered.id in made, f"{name} is not recorded"
+
+
+def _after_earlier_steps(advice, fix):
+    design = stated_design(advice)
+    for taken in (*(step.best_fix for step in fix.earlier_steps), fix):
+        design = taken.trial.difference.applied_to(design)
+    return fresh_advice(design, advice)
 
 
 def assert_plan_delivered(plan, design):

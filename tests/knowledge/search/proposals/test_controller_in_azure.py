@@ -98,6 +98,6 @@ def test_it_has_parameters_a_build_step_and_a_test():
     context, title = Context(result_of(main()).advice, "en"), "Domain controller in Azure"
     (work,) = (entry for entry in work_at_site(context, "Main") if entry.title == title)
     assert {"private-address", "vpn-ends"} <= dict(work.settings).keys()
-    (step,) = (text for _, name, text in installation_steps(context, "Main") if name == title)
+    (step,) = (step.text for step in installation_steps(context, "Main") if step.title == title)
     (test,) = (how for name, how, _ in installation_tests(context, "Main") if name == title)
     assert ("site-to-site VPN" in step, "repadmin" in test) == (True, True)
