@@ -88,17 +88,27 @@ def assess(
     return Result(assessment.status.value, assessment.exit_status, advice, assessment)
 
 
-def choose(design: Design, decision_id: str, choice_id: str, *, remark: str = "") -> Design:
+def choose(
+    design: Design,
+    decision_id: str,
+    choice_id: str,
+    *,
+    remark: str = "",
+    as_of: datetime.date | str | None = None,
+    variant: int | None = None,
+) -> Design:
     """The design after a choice of the customer, with its record; ``assess`` lists the ids.
 
-    Raises ValueError for an unknown id, an invalid remark, and a choice that asks for a figure.
+    ``as_of`` and ``variant`` are those of that assessment. Another variant than the chosen one is
+    adopted in the returned design; the date is not stored. Raises ValueError as ``assess`` does,
+    and for an unknown id, an invalid remark, and a choice that asks for a figure.
     """
     from facts.scalars import ScalarProblem
     from facts.sections.own_words import normalize_remark_to_one_line
     from knowledge.briefing.answers.choosing import design_with_choice, find_choice
     from knowledge.text.search.customer_decisions import decision_subject
 
-    advice = assess(design).advice
+    advice = assess(design, as_of, variant=variant).advice
     numbered, choice = find_choice(advice, decision_id, choice_id)
     try:
         remark = normalize_remark_to_one_line(remark) or numbered.reply.remark

@@ -8,8 +8,11 @@ from weakref import WeakKeyDictionary
 
 from facts.design import Design, Entity
 from facts.design_file import parse
+from facts.sections.chosen_answers import PROPOSED
+from facts.sections.own_words import Reply
 from facts.sections.signatures import Signature
 from facts.versions.design_migration import recover_design_from_other_version
+from facts.versions.recorded_choices import Owner
 
 _DESIGNS: WeakKeyDictionary[Signature, Design | None] = WeakKeyDictionary()
 """Every trial of a search asks for the signed design, and a large one is slow to parse."""
@@ -96,6 +99,41 @@ def binding_signed_design(design: Design) -> Design | None:
     ):
         return None
     return design_stored_in_signature(signature)
+
+
+def choices_since_signing(design: Design) -> dict[str, Reply]:
+    """Return the records of the choices that have changed the design since its binding version."""
+    if (signed := binding_signed_design(design)) is None:
+        return {}
+    then, now = (
+        {key: reply for key, reply in words.replies.items() if reply.has_changed_design}
+        for words in (signed.own_words, design.own_words)
+    )
+    # A renaming changes the id and the subjects of a record.
+    renamed = [_choice_without_names(reply) for key, reply in then.items() if key not in now]
+    later = {}
+    for key, reply in sorted(now.items()):
+        choice = _choice_without_names(reply)
+        if key not in then and choice in renamed:
+            renamed.remove(choice)
+        elif key not in then or choice != _choice_without_names(then[key]):
+            later[key] = reply
+    return later
+
+
+def _choice_without_names(reply: Reply) -> tuple[str, ...]:
+    return reply.topic, reply.choice, *sorted(answer.question for answer in reply.changes)
+
+
+def proposals_replaced_since_signing(design: Design) -> dict[tuple[Owner, str], set[str]]:
+    """Return the recorded values that those choices have put in place of proposals."""
+    values: dict[tuple[Owner, str], set[str]] = {}
+    for reply in choices_since_signing(design).values():
+        for answer in reply.side_changes:
+            if answer.kind == PROPOSED:
+                owner = answer.entity, answer.names
+                values.setdefault((owner, answer.question), set()).add(answer.value)
+    return values
 
 
 def binding_signed_site(design: Design, name: str) -> Entity | None:

@@ -39,7 +39,7 @@ from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.lasting_results import cached_until_accepting
-from knowledge.search.proposals.variants import trial_with_proposals
+from knowledge.search.proposals.variants import draft_of, trial_with_proposals
 from knowledge.search.trials import is_small_design
 
 _DECISIONS = "decisions to take"
@@ -114,7 +114,7 @@ def _collect_customer_decisions(advice: Advice) -> Iterator[Decision]:
     plan = plan_with_accepted_misses(advice)
     misses = (*plan.decisions, *plan.accepted) if plan else ()
     yield from misses
-    after = plan.after if plan and plan.steps else None
+    after = draft_of(plan.after) if plan and plan.steps else None
     later = [*trades_of(after)] if after else []
     asked = [*_decisions_left_by_plan(advice, misses, after, later)]
     yield from asked

@@ -347,8 +347,11 @@ class _Job:
         self.open_file(write(priced).encode())
         assert self.page.design.prices == prices, "the prices were not taken"
         if proposal_of(advice).is_signed:
-            now = checks.hardware_of(checks.fresh_advice(priced, advice))
+            after = checks.fresh_advice(priced, advice)
+            now = checks.hardware_of(after)
             assert now == checks.hardware_of(advice), "prices changed the signed hardware"
+            if plan_of(advice):
+                checks.assert_same_plan(advice, after, "entering prices", prices_differ=True)
 
     def sign(self):
         self.sign_without_prices()

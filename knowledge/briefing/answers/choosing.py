@@ -52,7 +52,7 @@ from knowledge.search.proposals.decided.holding import (
     as_held_answers,
     proposals_of,
 )
-from knowledge.search.proposals.variants import stated_design, trial_with_proposals
+from knowledge.search.proposals.variants import draft_of, stated_design, trial_with_proposals
 from knowledge.search.trials import is_small_design
 from knowledge.tables.choices import trades_by_topic
 
@@ -133,9 +133,16 @@ def design_with_choice(
         advice = replace(advice)  # a copy has no cached trials
     before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
     if not choice.tried:
-        return _with_record(before, advice_after_choice(advice, choice), numbered, choice, subject)
+        draft = draft_of(before)
+        after = advice_after_choice(draft, replace(choice, withdraws=""))
+        design = _with_record(draft, after, numbered, choice, subject, is_draft=draft is not before)
+        return _with_signature_of(design, before)
     steps = [*_with_recommended_fixes(before, steps_needed_by(before, choice)), (numbered, choice)]
     return _design_with_fixes(before, steps, {numbered.id: subject}, new_site)
+
+
+def _with_signature_of(design: Design, version: Advice) -> Design:
+    return replace(design, signed=version.design.signed, prices=version.design.prices)
 
 
 def design_with_plan(
@@ -165,7 +172,8 @@ def _design_with_fixes(
     subjects: Mapping[str, str],
     new_site: str,
 ) -> Design:
-    design = stated_design(advice)
+    before = draft_of(advice)
+    design, is_draft = stated_design(before), before is not advice
     is_name_free = {same_name(TRIAL_SITE), same_name(new_site)}.isdisjoint(
         same_name(site.name) for site in design.sites
     )
@@ -176,15 +184,25 @@ def _design_with_fixes(
         changed = difference.applied_to(design)
         assert changed, "the plan offers no fix that cannot follow its earlier steps"
         after = trial_with_proposals(changed, fix.trial.after)
-        design = _with_record(advice, after, numbered, fix, subjects.get(numbered.id, ""))
-        advice = after
-    return design
+        subject = subjects.get(numbered.id, "")
+        design = _with_record(before, after, numbered, fix, subject, is_draft=is_draft)
+        before = after
+    return _with_signature_of(design, advice)
 
 
 def _with_record(
-    before: Advice, after: Advice, numbered: NumberedDecision, choice: Choice, subject: str
+    before: Advice,
+    after: Advice,
+    numbered: NumberedDecision,
+    choice: Choice,
+    subject: str,
+    *,
+    is_draft: bool,
 ) -> Design:
-    """Return the design after a choice that has changed it, with the record of that choice."""
+    """Return the design after a choice that has changed it, with the record of that choice.
+
+    In the draft of a signed version it names the sizes too, since all others have to stay.
+    """
     decision = choice.raised or numbered.decision
     design, reply_id = stated_design(after), numbered.id
     if choice.id == DENY and not choice.changes:
@@ -206,7 +224,7 @@ def _with_record(
             stated_design(before),
             design,
         )
-        proposals = replaced_proposals(before, after)
+        proposals = replaced_proposals(before, after, with_sizes=is_draft)
         reply = replace(
             reply, side_changes=(*reply.side_changes, *proposals), replaced_choice=decision.current
         )

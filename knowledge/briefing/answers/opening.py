@@ -12,6 +12,7 @@ from knowledge.briefing.decision_kinds import Trade, Unanswered
 from knowledge.briefing.plan.improvements import Improvement, improvements_after
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.search.lasting_results import cached_until_deciding
+from knowledge.search.proposals.variants import as_version_of, draft_of
 
 _TWO_LAYERS = ("combined-clustering", "two-layers")
 
@@ -44,7 +45,7 @@ def improvements_of(advice: Advice) -> tuple[Improvement, ...]:
             if isinstance(numbered.decision, Trade)
             if described_points.is_on_described_point(start, numbered.decision)
         }
-        return improvements_after(start, trades)
+        return improvements_after(draft_of(start), trades)
 
     return cached_until_deciding(advice, "improvements", work_out)
 
@@ -62,7 +63,7 @@ def numbered_improvements(advice: Advice) -> list[tuple[NumberedDecision, Improv
 def advice_after_all_changes(advice: Advice) -> Advice:
     """Return the advice after the fixes of the plan and the improvements."""
     if improvements := improvements_of(advice):
-        return improvements[-1].choice.trial.after
+        return as_version_of(improvements[-1].choice.trial.after, advice)
     return plan.after if (plan := plan_of(advice)) else advice
 
 

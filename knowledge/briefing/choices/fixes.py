@@ -37,7 +37,7 @@ from knowledge.search.differences import difference_between
 from knowledge.search.fix_ranking import flaws_of
 from knowledge.search.fixed_facts import contradicts_specified_fact, facts_presumed
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.proposals.variants import stated_design
+from knowledge.search.proposals.variants import draft_of, stated_design
 
 _MAX_CURES, _MAX_WAYS, _MAX_STARTS = 2, 3, 5
 
@@ -49,12 +49,13 @@ def offered_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice, .
     if later := decision.later_search:
         fixes = offered_fixes(later.cause.raised_in or advice, later.cause)
         return tuple(replace(fix, earlier_steps=later.earlier_steps) for fix in fixes)
-    find = partial(_best_two_fixes, advice, decision)
+    find = partial(_best_two_fixes, draft_of(advice), decision)
     return cached_across_keeping(advice, f"fixes of {decision.id}", find)
 
 
 def further_fixes(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
     """Yield all fixes that can be found, for ids that earlier releases gave out."""
+    advice = draft_of(advice)
     groups = row_groups_to_cure(advice, decision)
     hosts = changes_adding_too_many_hosts(blueprint_of(advice), chain.from_iterable(groups))
     starts = chain(

@@ -179,10 +179,13 @@ def with_protection_kept(before: Advice, after: Advice) -> Advice:
     return trial_with_proposals(with_proposals_held(stated_design(after), methods), after)
 
 
-def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
-    """Yield each proposal on the architecture that a change has altered."""
+def replaced_proposals(
+    before: Advice, after: Advice, *, with_sizes: bool
+) -> Iterator[ChosenAnswer]:
+    """Yield each proposal on the architecture that a change has altered, and the sizes if asked."""
+    selected = dict if with_sizes else architecture_in
     for owner in owners_by_address(before.design):
-        was, now = (architecture_in(proposals_of(own.design, owner)) for own in (before, after))
+        was, now = (selected(proposals_of(own.design, owner)) for own in (before, after))
         yield from differing_answers(owner, was, now, PROPOSED)
 
 
@@ -215,7 +218,11 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
 def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
     """Restore what a choice replaced where the search would repeat it, as new prices can cause."""
     design = stated_design(advice)
-    changes = [own for own in withdrawn.side_changes if own.kind == PROPOSED]
+    changes = [
+        answer
+        for answer in withdrawn.side_changes
+        if answer.kind == PROPOSED and not _is_size(answer)
+    ]
     decided, restored = decided_answers(design), Decided()
     for owner in owners_by_address(design):
         proposed = proposals_of(advice.design, owner)
@@ -232,3 +239,9 @@ def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
         return advice
     earlier = trial_with_proposals(with_proposals_held(design, restored), advice)
     return min(earlier, advice, key=count_shortfalls)
+
+
+def _is_size(answer: ChosenAnswer) -> bool:
+    return not any(
+        architecture_in({answer.question: text}) for text in (answer.value, answer.replaced)
+    )

@@ -12,7 +12,12 @@ from knowledge.estate.assessment.model import TIMES, Row
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.comparison.protection import sites_giving_up_cluster
 from knowledge.search.lasting_results import with_words_of
-from knowledge.search.proposals.variants import stated_design, trial_with_proposals
+from knowledge.search.proposals.variants import (
+    as_version_of,
+    draft_of,
+    stated_design,
+    trial_with_proposals,
+)
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.search.weakening import requirement_key
 
@@ -47,6 +52,9 @@ def problems_covered(advice: Advice, decision: Refused | Missed) -> frozenset[Ha
 
 def advice_after_fixes(advice: Advice, fixes: Iterable[Choice]) -> Advice | None:
     """Return the advice after some tried fixes; None if one lacks what another would have added."""
+    if (draft := draft_of(advice)) is not advice:
+        after = advice_after_fixes(draft, fixes)
+        return after and as_version_of(after, advice)
     start = stated_design(advice)
     design: Design | None = start
     for fix in fixes:
@@ -66,6 +74,9 @@ def was_tried_on(fix: Choice, advice: Advice) -> bool:
 
 def place_in_plan(advice: Advice, fix: Choice) -> tuple[Advice, Advice]:
     """Return the advice after the earlier steps of the plan, without a fix and with it."""
+    if (draft := draft_of(advice)) is not advice:
+        before, after = place_in_plan(draft, fix)
+        return as_version_of(before, advice), as_version_of(after, advice)
     earlier = [step.best_fix.trial.after for step in fix.earlier_steps[-1:]]
     before = earlier[0] if earlier else advice
     if was_tried_on(fix, before):
@@ -88,9 +99,11 @@ def settles_as_tried(fix: Choice, before: Advice, after: Advice | None) -> bool:
 def steps_needed_by(advice: Advice, fix: Choice) -> Sequence[Refused | Missed]:
     """Return the earlier steps of the plan without which a fix does not work."""
 
+    draft = draft_of(advice)
+
     def suffice(steps: Iterable[Refused | Missed]) -> bool:
-        after = advice_after_fixes(advice, [*(step.best_fix for step in steps), fix])
-        return settles_as_tried(fix, advice, after)
+        after = advice_after_fixes(draft, [*(step.best_fix for step in steps), fix])
+        return settles_as_tried(fix, draft, after)
 
     needed = list(fix.earlier_steps)
     if not needed or suffice(()):

@@ -35,7 +35,12 @@ from knowledge.search.comparison.protection import sites_giving_up_cluster
 from knowledge.search.fixed_facts import design_with_presumed_facts_as_conditions
 from knowledge.search.kept_facts import advice_with_owned_changes_as_plans
 from knowledge.search.lasting_results import cached_across_keeping
-from knowledge.search.proposals.variants import stated_design, trial_with_proposals
+from knowledge.search.proposals.variants import (
+    as_version_of,
+    draft_of,
+    stated_design,
+    trial_with_proposals,
+)
 from knowledge.search.taking_cures import (
     advice_after_cure,
     advice_after_curing_changes,
@@ -80,6 +85,8 @@ def advice_after_choice(advice: Advice, choice: Choice) -> Advice:
     """Return the advice once a choice is taken, with the earlier steps that a fix needs."""
 
     def take() -> Advice:
+        if (draft := draft_of(advice)) is not advice:
+            return as_version_of(advice_after_choice(draft, choice), advice)
         after = _advice_after_changes(advice, choice)
         if choice.states_facts and choice.is_acceptable:  # the customer has what we would buy
             after = with_protection_kept(advice, after)

@@ -34,7 +34,7 @@ from knowledge.briefing.plan.open_faults import OpenFaults
 from knowledge.briefing.plan.steps import StepSearch
 from knowledge.search.lasting_results import cached_across_keeping, cached_until_accepting
 from knowledge.search.proposals.decided.holding import decided_answers
-from knowledge.search.proposals.variants import stated_design
+from knowledge.search.proposals.variants import as_version_of, draft_of, stated_design
 
 _MAX_WORKLOADS_PLANNED_WHOLE_BY_1_9 = 20
 _FIRST_SEARCH = "search without accepted misses"
@@ -55,7 +55,7 @@ def plan_with_accepted_misses(advice: Advice) -> Plan | None:
 
 def causes_raised_by_withdrawal(advice: Advice, before: Advice) -> Sequence[Refused | Missed]:
     """Return the causes of the design ``before`` a fix. Only those that it removed are planned."""
-    return _plan_from(StepSearch(before, postponed=problems_of(advice)).run()).decisions
+    return _plan_from(StepSearch(draft_of(before), postponed=problems_of(advice)).run()).decisions
 
 
 def known_fixes_of(advice: Advice) -> list[Choice]:
@@ -108,7 +108,7 @@ def decision_for_unlisted_id(
 def _whole_plan(advice: Advice) -> Plan:
     accepted_ids = ids_of_accepted_misses(advice.design.own_words)
     budget = Budget(advice, is_unlimited=True)
-    return _plan_from(StepSearch(advice, accepted_ids=accepted_ids, budget=budget).run())
+    return _plan_from(StepSearch(draft_of(advice), accepted_ids=accepted_ids, budget=budget).run())
 
 
 def _stored_ids_without_a_fix(advice: Advice) -> set[str]:
@@ -145,17 +145,24 @@ def _plan_beside(
     advice: Advice, accepted_ids: set[str], accepted: Iterable[Refused | Missed]
 ) -> Plan:
     # A file that is opened also searches without its accepted misses first, and so gets the same.
-    search = cached_across_keeping(advice, _FIRST_SEARCH, lambda: StepSearch(advice).run())
+    draft = draft_of(advice)
+    search = cached_across_keeping(advice, _FIRST_SEARCH, lambda: _first_search(draft))
     if accepted_ids:
         # The trials of the first search are remembered, but know nothing that was decided since.
-        is_current = decided_answers(search.start.design) == decided_answers(advice.design)
+        is_current = decided_answers(search.start.design) == decided_answers(draft.design)
         search = StepSearch(
-            search.start if is_current else advice,
+            search.start if is_current else draft,
             accepted_ids=accepted_ids,
             accepted=accepted,
             known=search.fixes_by_problems,
         ).run()
-    return _plan_from(search)
+    plan = _plan_from(search)
+    return replace(plan, after=as_version_of(plan.after, advice))
+
+
+def _first_search(draft: Advice) -> StepSearch:
+    """Keep it on the draft too, so that signing starts no new search."""
+    return cached_across_keeping(draft, _FIRST_SEARCH, lambda: StepSearch(draft).run())
 
 
 def _plan_from(search: StepSearch) -> Plan:

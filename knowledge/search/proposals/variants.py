@@ -9,8 +9,9 @@ from itertools import chain
 
 from facts.adoption import effective_adopted_answers_by_entity, without_adopted_or_proposed_answers
 from facts.design import Design
-from facts.versions.signed_versions import binding_signed_design
+from facts.versions.signed_versions import binding_signed_design, choices_since_signing
 from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from knowledge.search.lasting_results import cached_across_keeping, with_words_of
 from knowledge.search.proposals.advice_pool import AdvicePool
@@ -33,6 +34,7 @@ from knowledge.search.proposals.near_sites import (
 from knowledge.search.proposals.open_points import Proposed, with_proposed_answers
 from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
+from knowledge.search.proposals.signed_draft import drafts_of
 from knowledge.search.proposals.signed_proposal import (
     design_before_signing,
     signed_proposal,
@@ -70,6 +72,7 @@ __all__ = [
 ]
 _PROPOSAL, _RANKING, _TRIED = "proposal", "ranking", "advices of the search"
 _APART = "advice with the sites apart"
+_DRAFT = "advice on the draft"
 
 
 @dataclass(frozen=True)
@@ -137,6 +140,13 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
     ``before`` is an advice on an earlier state of the design; it only saves work.
     """
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _reusable_advices(before))
+    if choices_since_signing(design) and (draft := _advice_on_draft(design, as_of, before)):
+        proposal = proposal_of(draft)
+        shown = [
+            replace(variant, advice=_with_signature_of(variant.advice, design))
+            for variant in proposal.variants
+        ]
+        return _cached_proposal(design, shown, proposal.chosen, pool)
     built = with_sites_as_signed(design, pool)
     unsigned = replace(design, signed=design_before_signing(built).signed)
     ranking = search_and_rank_variants(without_adopted_or_proposed_answers(unsigned), pool)
@@ -271,7 +281,10 @@ def _best_variant_keeping(design: Design, decided: Decided, pool: AdvicePool) ->
 
 def _reusable_advices(advice: Advice | None) -> list[Advice]:
     """Return an advice together with the advices that were tried in the search for it."""
-    return [advice_on_stated_sites(advice), *(advice.worked_out(_TRIED) or ())] if advice else []
+    if advice is None:
+        return []
+    tried = advice_on_stated_sites(advice), *(advice.worked_out(_TRIED) or ())
+    return [*tried, *_reusable_advices(advice.worked_out(_DRAFT))]
 
 
 def advice_on_stated_sites(advice: Advice) -> Advice:
@@ -325,6 +338,8 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     sites miss a requirement.
     """
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _reusable_advices(before))
+    if choices_since_signing(design) and (draft := _advice_on_draft(design, as_of, before)):
+        return _with_signature_of(draft, design)
     if with_sites_as_signed(design, pool) is not design or signed_proposal(design) is not None:
         return propose(design, as_of, before).advice
     ranking = search_and_rank_variants(
@@ -348,6 +363,52 @@ def recommended(design: Design, as_of: str, before: Advice | None = None) -> Adv
     )
     _cache_tried_advices(best.advice, pool)
     return best.advice
+
+
+def draft_of(advice: Advice) -> Advice:
+    """Return the advice in which choices are found and taken; ``signed_draft.py`` says why.
+
+    That is the advice itself, unless it is on a version that was signed with a fault.
+    """
+    if not advice.design.signed:
+        return advice
+    draft = advice.once(
+        _DRAFT, lambda: _advice_on_draft(stated_design(advice), advice.as_of, advice)
+    )
+    # An order of an earlier release may hold a part that no answer names, such as a faster link.
+    is_same = draft and advice.once("is like its draft", lambda: _is_same_result(advice, draft))
+    return draft_of(draft) if draft and is_same else advice
+
+
+def as_version_of(trial: Advice, advice: Advice) -> Advice:
+    """Return a trial that began at the draft of an advice, with today's signatures and prices."""
+    draft = draft_of(advice)
+    if trial is draft:
+        return advice
+    return trial if draft is advice else _with_signature_of(trial, advice.design)
+
+
+def _advice_on_draft(design: Design, as_of: str, before: Advice | None) -> Advice | None:
+    if (drafts := drafts_of(design)) is None:
+        return None
+    advices = (recommended(draft, as_of, before) for draft in drafts.designs)
+    return next((advice for advice in advices if drafts.allows(advice.design)), None)
+
+
+def _with_signature_of(draft: Advice, version: Design) -> Advice:
+    design = replace(draft.design, signed=version.signed, prices=version.prices)
+    advice = advise(design, draft.as_of, draft)
+    advice.once(_DRAFT, lambda: draft)
+    if (apart := advice_on_stated_sites(draft)) is not draft:
+        advice.once(_APART, lambda: _with_signature_of(apart, version))
+    return advice
+
+
+def _is_same_result(advice: Advice, other: Advice) -> bool:
+    rows, other_rows = (
+        [(row.key, row.status) for row in assessment_of(one).rows] for one in (advice, other)
+    )
+    return rows == other_rows
 
 
 def trial_with_proposals(design: Design, before: Advice) -> Advice:

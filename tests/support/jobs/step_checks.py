@@ -9,17 +9,24 @@ from documents.writing.context import Context
 from facts.design_file import parse, write
 from knowledge.briefing.answers.choosing import design_with_choice, effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.opening import advice_after_all_changes, improvements_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.trades import trades_of
+from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.failures.remaining_risks import is_survived
 from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
 from knowledge.search.proposals.as_built import built_platforms
-from knowledge.search.proposals.variants import proposal_of, recommended, stated_design
+from knowledge.search.proposals.variants import (
+    as_version_of,
+    draft_of,
+    proposal_of,
+    recommended,
+    stated_design,
+)
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.catalogue import phrase
@@ -80,21 +87,8 @@ def _decisions_and_answers(advice):
     ) + Counter(lapsed=len(unmatched_replies(advice)))
 
 
-def _trades_hidden_by_plan(advice, *, shown_in):
-    """Return the open trades that are not asked only because the plan removes them."""
-    plan = plan_of(advice)
-    hidden = {own.id for own in trades_of(advice)} - {own.id for own in trades_of(plan.after)}
-    hidden -= {own.id for own in numbered_decisions(advice)}
-    return [("Trade", False, "", "") for own in numbered_decisions(shown_in) if own.id in hidden]
-
-
 def _assert_same_decisions(before, after, step):
     was, now = map(_decisions_and_answers, (before, after))
-    if step == "signing" and (plan := plan_of(before)) and plan.steps:
-        # A plan may drop what is only proposed, but keeps what is signed, so it can differ.
-        assert [own.id for own in trades_of(before)] == [own.id for own in trades_of(after)]
-        was.update(_trades_hidden_by_plan(before, shown_in=after))
-        now.update(_trades_hidden_by_plan(after, shown_in=before))
     _assert_same(was, now, f"{step} changed the decisions or their answers")
 
 
@@ -134,11 +128,35 @@ def assert_dialog_has_changed_risks(preview):
     assert told == resulting, f"the dialog misreports the risks {told ^ resulting}"
 
 
+def plan_as_told(advice):
+    """Return each row of the plan with its options, and the result and order after all rows."""
+    plan, told = plan_of(advice), Counter()
+    for position, fault in enumerate(plan.decisions if plan else ()):
+        told[position, fault.id, fault.is_postponed] += 1
+        for option in choices_of(advice, fault):
+            answers = option.trial.difference.answers if option.tried else {}
+            told[fault.id, option.id, option.is_recommended, frozenset(answers.items())] += 1
+    for position, row in enumerate(improvements_of(advice)):
+        told[position, row.decision_id, row.choice.id, row.choice.changes] += 1
+    return told
+
+
+def assert_same_plan(before, after, step, *, prices_differ=False):
+    _assert_same(plan_as_told(before), plan_as_told(after), f"{step} changed the plan")
+    was, now = map(advice_after_all_changes, (before, after))
+    if prices_differ:
+        assert hardware_of(was) == hardware_of(now), f"{step} changed the order after the plan"
+    else:
+        assert_same_result(was, now, f"after the plan, {step}")
+        _assert_same(_verdict_of(was), _verdict_of(now), f"{step} changed the plan's verdict")
+
+
 def assert_only_signed(before, after, known=(None, None)):
     assert replace(after, signed=after.signed[:-1]) == before, "signing changed the answers"
     was, now = _advice_before_and_after(before, after, known)
     assert_same_result(was, now, "signing")
     _assert_same_decisions(was, now, "signing")
+    assert_same_plan(was, now, "signing")
     old, new = proposal_of(was), proposal_of(now)
     assert (old.chosen, len(old.variants)) == (new.chosen, len(new.variants)), "other rivals"
     for rival, same in zip(old.variants, new.variants, strict=True):
@@ -171,10 +189,10 @@ def assert_choice_acts(advice, numbered, choice):
 
 
 def _after_earlier_steps(advice, fix):
-    design = stated_design(advice)
+    design = stated_design(draft_of(advice))
     for taken in (*(step.best_fix for step in fix.earlier_steps), fix):
         design = taken.trial.difference.applied_to(design)
-    return fresh_advice(design, advice)
+    return as_version_of(fresh_advice(design, advice), advice)
 
 
 def assert_plan_delivered(plan, design):

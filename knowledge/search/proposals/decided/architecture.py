@@ -10,7 +10,7 @@ from facts.question_bank import Value, by_id
 from facts.versions.recorded_choices import (
     Owner,
 )
-from facts.versions.signed_versions import binding_signed_design
+from facts.versions.signed_versions import binding_signed_design, proposals_replaced_since_signing
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
@@ -38,13 +38,17 @@ def architecture_in(proposed: Mapping[str, Value]) -> dict[str, Value | None]:
 
 
 def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value | None]]]:
-    """Yield the signed proposals of each owner, with None for each part that it does without."""
+    """Yield the signed proposals of each owner, with None for each part that it does without.
+
+    What a choice has replaced since is left out.
+    """
     if (signed := binding_signed_design(design)) is None:
         return
     optional = [*_parts_open_to_decision(signed, is_before_1_7=not design.signed[-1].proposed)]
     entities = [*signed_entities(design, signed)]
     lacks_partner = any(map(_has_given_up_outside_controller, entities))
     joined = _sites_joined_since_signing(entities) if len(design.sites) < len(signed.sites) else ()
+    replaced = proposals_replaced_since_signing(design)
     for own in entities:
         site = own.now.name if own.kind == "site" else own.now.answers.get("site")
         if site in joined or (lacks_partner and _is_lone_controller(own.was.answers)):
@@ -53,13 +57,15 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
         absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
         is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(own)
+        owner = own.kind, (own.now.name,) if own.now.name else ()
         answers = {
             key: value
             for key, value in (dict.fromkeys(absent) | architecture_in(own.proposed)).items()
             if is_same or key in SAFEGUARDS
+            if (owner, key) not in replaced
             if holds_after_edit(key, edited, is_workload=own.kind == "workload")
         }
-        yield (own.kind, (own.now.name,) if own.now.name else ()), answers
+        yield owner, answers
 
 
 def _sites_joined_since_signing(entities: Iterable[SignedEntity]) -> set[str]:
