@@ -9,7 +9,7 @@ import sys
 import pytest
 
 import advise
-from hyperv_ha_advisor import ROOT, DesignError, assess, load, report
+from hyperv_ha_advisor import ROOT, DesignError, assess, choose, load, report
 from knowledge.search.what_if.analysis import what_if_searches_of
 
 DAY = "2026-12-25"
@@ -73,3 +73,38 @@ sys.stdout.buffer.write((report(result, appendices=True) + result.to_json()).enc
     command = [sys.executable, "-c", program]
     output = subprocess.check_output(command, input=pickle.dumps(result), cwd=ROOT)
     assert output.decode() == expected
+
+
+def choices_by_decision(result):
+    listed = result.to_dict()["customer_decisions"]
+    return {entry["id"]: entry["choice"] for entry in listed}
+
+
+@pytest.mark.sweep
+def test_choose_takes_the_ids_of_another_variant():
+    design = load(ROOT / "examples/sized-small-firm-2025.yaml")
+    default, other = assess(design, DAY), assess(design, DAY, variant=3)
+    listed = other.to_dict()["customer_decisions"]
+    decision = next(entry for entry in listed if entry["id"] not in choices_by_decision(default))
+    kept = next(choice["id"] for choice in decision["choices"] if choice["current"])
+    with pytest.raises(ValueError, match="no decision"):
+        choose(design, decision["id"], kept, as_of=DAY)
+    with pytest.raises(ValueError, match="no variant 9"):
+        choose(design, decision["id"], kept, as_of=DAY, variant=9)
+    after = assess(choose(design, decision["id"], kept, as_of=DAY, variant=3), DAY)
+    assert choices_by_decision(after)[decision["id"]] == kept
+    assert after.assessment.order_items == other.assessment.order_items
+
+
+@pytest.mark.sweep
+def test_choose_takes_the_ids_of_another_date(tmp_path):
+    """Support for a guest with Windows Server 2022 ends in October 2031."""
+    text = f"as_of: {DAY}\n" + (OPEN % "1 h").replace("memory: 8", "memory: 8, guest_system: 2022")
+    design, later = load(saved(tmp_path, text)), datetime.date(2035, 6, 1)
+    today = choices_by_decision(assess(design))
+    missed = next(key for key in choices_by_decision(assess(design, later)) if key not in today)
+    with pytest.raises(ValueError, match="no decision"):
+        choose(design, missed, "accept")
+    accepted = choose(design, missed, "accept", as_of=later)
+    assert choices_by_decision(assess(accepted, later))[missed] == "accept"
+    assert accepted.answers == design.answers

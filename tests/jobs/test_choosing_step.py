@@ -16,6 +16,8 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.change_preview import preview_change
 from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.named_choices import choices_of
+from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
+from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import condition_topic
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.assessment.provisos import Proviso
@@ -165,14 +167,23 @@ def test_answers_of_1_6_hold_reopen_or_lapse():
 @pytest.mark.parametrize("stem", ["way-out-to-an-ended-release", "way-out-fails"])
 def test_each_way_out_leads_to_a_design_that_is_met(stem):
     design = given(stem)
-    listed = assess(design).to_dict()["customer_decisions"]
-    faults = (own for own in listed if own["id"].startswith(("refused", "missed")))
+    result = assess(design)
+    first_problems = problems_raised(result.advice, plan_of(result.advice).decisions[0])
+    assert first_problems
+    listed = result.to_dict()["customer_decisions"]
+    faults = [own for own in listed if own["id"].startswith(("refused", "missed"))]
     ways = [(own["id"], way) for own in faults for way in own["choices"] if not way["current"]]
     assert ("2025 on the hosts" if "ended" in stem else "asynchronous") in str(
         [way["label"] for _, way in ways]
     )
     for decision_id, way in ways:
-        after = after_plan(choose(design, decision_id, way["id"]))
+        chosen = choose(design, decision_id, way["id"])
+        after = assess(chosen)
+        if decision_id != faults[-1]["id"]:
+            # These designs have two causes. The first way out has to remove its own, by itself.
+            assert len(plan_of(after.advice).decisions) == len(faults) - 1
+            assert not problems_of(after.advice) & first_problems
+            after = after_plan(chosen)
         assert after.status == "met"
         assert not [noted.id for noted in after.advice.findings if noted.id.endswith("of-support")]
 

@@ -9,7 +9,7 @@ import yaml
 
 from facts.design_file import parse, write
 from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan, find_choice
-from knowledge.briefing.answers.opening import advice_after_all_changes
+from knowledge.briefing.answers.opening import advice_after_all_changes, improvements_of
 from knowledge.briefing.approval.approving import approved
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.plan.planning import plan_of
@@ -21,6 +21,7 @@ from knowledge.search.proposals.as_built import built_platforms
 from knowledge.search.proposals.open_points import with_proposed_answers
 from knowledge.search.proposals.variants import with_variant
 from screens.session.design_edits import Place, with_site_or_workload_renamed
+from tests.support.designs.existing_office import NO_WITNESS, ONE_PATH, office
 from tests.support.jobs.step_checks import (
     assert_all_changes_delivered,
     assert_only_signed,
@@ -132,12 +133,40 @@ def test_a_plan_that_drops_or_adds_a_proposed_part_outlasts_signing(design):
 @pytest.mark.parametrize(
     "seed",
     [
-        pytest.param(seed, marks=pytest.mark.sweep if seed < 3 else pytest.mark.slow)
+        pytest.param(seed, marks=pytest.mark.sweep if seed == 1 else pytest.mark.slow)
         for seed in range(12)
     ],
 )
 def test_signing_changes_no_row_of_any_plan(seed):
     assert_signing_keeps_plan(troubled_design(seed))
+
+
+@pytest.mark.sweep
+def test_signing_again_between_two_fixes_keeps_the_rest_of_the_plan():
+    draft = fresh_advice(troubled_design(0))
+    signed = fresh_advice(signed_version(draft), draft)
+    halfway = design_with_choice(signed, *first_fix(signed))
+    before = fresh_advice(halfway, signed)
+    assert plan_of(before).steps
+    again = reopened(signed_version(before, "2.0"))
+    assert_only_signed(halfway, signed_version(before, "2.0"), (before, again))
+    assert_all_changes_delivered(advice_after_all_changes(before), design_with_plan(again))
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("weak_points", [ONE_PATH | NO_WITNESS, {"host_release": 2016}])
+def test_signing_changes_no_improvement_beside_a_proposed_site(weak_points):
+    existing, other = office(weak_points), file_server_without_loss()
+    (apps,) = existing.workloads
+    apps = replace(apps, answers={**apps.answers, "survive.site": "yes"})
+    link = replace(other.links[0], between=("Office", "DR"))
+    recovery = replace(other.sites[1], answers={"role": "dr", "host_release": "2022"})
+    design = replace(existing, sites=(*existing.sites, recovery), links=(link,), workloads=(apps,))
+    draft = fresh_advice(design)
+    assert improvements_of(draft)
+    signed = reopened(signed_version(draft))
+    assert_same_plan(draft, signed, "signing")
+    assert_all_changes_delivered(advice_after_all_changes(draft), design_with_plan(signed))
 
 
 @pytest.fixture(scope="module")
@@ -184,9 +213,9 @@ def test_a_variant_that_is_only_in_the_signature_keeps_its_plan(draft):
 
 @pytest.mark.sweep
 def test_a_fix_keeps_a_signed_part_that_only_an_earlier_advisor_proposed(draft):
-    earlier = with_proposed_answers(draft.design, {"site:Main": {"host_memory": 768}})
+    earlier = with_proposed_answers(draft.design, {"site:Main": {"host_memory": 112}})
     signed = reopened(signed_version(advise(earlier, draft.as_of, draft)))
     applied = design_with_plan(signed)
     assert_all_changes_delivered(advice_after_all_changes(signed), applied)
     (cluster,) = blueprint_of(reopened(applied)).clusters_at("Main")
-    assert cluster.host.memory_gb == 768
+    assert cluster.host.memory_gb == 112

@@ -55,15 +55,14 @@ def test_no_fix_dissolves_an_existing_cluster(exists):
     guest = {"guest_system": "2008R2", "stateful": True, "cluster_aware": True, **RESTART}
     guest |= {
         "guest_storage": {"virtual-fibre-channel": True},
+        "fibre_channel_paths": "equal",
         "wishes": {"guest_layer": "guest-cluster"},
     }
     result = assess(design := design_of([site], [system("Ledger", "other", 2, 8, 100, **guest)]))
     clustered = []
     for numbered in misses(result):
         *fixes, _ = choices_of(result.advice, numbered.decision)
-        # The array's path selection matters only once the upgrades allow the guest cluster.
-        reasons = {row.reason for row in numbered.decision.rows}
-        assert fixes or reasons == {"no-live-migration-with-alua"}
+        assert fixes
         for fix in fixes:
             (cluster,) = after(design, numbered.id, fix.id).assessment.blueprint.clusters.values()
             clustered.append(cluster.clustered)

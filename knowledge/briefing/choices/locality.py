@@ -199,13 +199,9 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
         design = without_choice(stated_design(advice), reply_id)
         decided, restored = decided_answers(design), Decided()
         reply = advice.design.own_words.replies[reply_id]
-        for own in reply.side_changes:
+        for own in _replaced_architecture(reply):
             held = decided.get((own.entity, own.names), {})
-            if (
-                own.kind == PROPOSED
-                and held
-                and held.get(own.question) == recorded_value(own, own.value)
-            ):
+            if held and held.get(own.question) == recorded_value(own, own.value):
                 restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
                     own, own.replaced
                 )
@@ -218,11 +214,7 @@ def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
 def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
     """Restore what a choice replaced where the search would repeat it, as new prices can cause."""
     design = stated_design(advice)
-    changes = [
-        answer
-        for answer in withdrawn.side_changes
-        if answer.kind == PROPOSED and not _is_size(answer)
-    ]
+    changes = _replaced_architecture(withdrawn)
     decided, restored = decided_answers(design), Decided()
     for owner in owners_by_address(design):
         proposed = proposals_of(advice.design, owner)
@@ -241,7 +233,11 @@ def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
     return min(earlier, advice, key=count_shortfalls)
 
 
-def _is_size(answer: ChosenAnswer) -> bool:
-    return not any(
-        architecture_in({answer.question: text}) for text in (answer.value, answer.replaced)
-    )
+def _replaced_architecture(reply: Reply) -> list[ChosenAnswer]:
+    """Return the proposals that a choice has replaced, without sizes: those follow the load."""
+    return [
+        answer
+        for answer in reply.side_changes
+        if answer.kind == PROPOSED
+        if any(architecture_in({answer.question: text}) for text in (answer.value, answer.replaced))
+    ]

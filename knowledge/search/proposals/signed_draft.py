@@ -22,10 +22,10 @@ from facts.versions.signed_versions import (
     proposals_replaced_since_signing,
 )
 from facts.versions.withdrawal import without_choice
-from knowledge.estate.assessment.model import Status
 from knowledge.search.proposals.open_points import proposed_answers_for
 from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.proposals.taking import adopted
+from knowledge.search.trials import MISSED
 
 
 class Drafts(NamedTuple):
@@ -53,8 +53,8 @@ class Drafts(NamedTuple):
 def drafts_of(version: Design) -> Drafts | None:
     """Return None unless a design was signed with a fault, and only choices were taken since."""
     stored = binding_signed_design(version)
-    if stored is None or all(
-        result.startswith(Status.MET) for _, result in version.signed[-1].assessed
+    if stored is None or not any(
+        result.startswith(MISSED) for _, result in version.signed[-1].assessed
     ):
         return None
     signed = _without_choices_since_signing(version)

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from hyperv_ha_advisor import load, report
+from hyperv_ha_advisor import assess, choose, load, report
 from knowledge.search.comparison.estate import order_list_for_signature
 from tests.support.designs.written_designs import (
     after_choice,
@@ -51,3 +51,20 @@ def test_the_order_stays_and_a_changed_result_is_told(name, status, condition, i
 def test_the_customer_can_add_what_the_signed_order_lacks(name, topic, item):
     result = result_of(after_choice(signed_design(name), f"unstated-{topic}", "add"))
     assert (item in ordered(result), topic in conditions(result)) == (True, False)
+
+
+def servers_at_colo(result):
+    return dict(order_list_for_signature(result.advice))["server//1x16c/64gb Colo"]
+
+
+def test_a_plan_that_was_open_at_signing_is_that_of_the_draft_again():
+    """Once it was signed, that release built a cluster at Colo for the proposed guest cluster."""
+    design = signed_design("drawings.open")
+    assert dict(order_list_for_signature(assess(design).advice)) == dict(design.signed[-1].ordered)
+    after = assess(choose(design, "missed-0a151ed0", "concede"))
+    assert (after.status, servers_at_colo(after)) == ("met", "1")
+
+
+def test_a_fix_that_was_taken_after_signing_keeps_its_hardware():
+    after = assess(load(Path(__file__).with_name("drawings.signed.then-applied.yaml")))
+    assert (after.status, servers_at_colo(after)) == ("met", "2")
