@@ -140,17 +140,15 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
     ``before`` is an advice on an earlier state of the design; it only saves work.
     """
     design, pool = replace(design, proposed={}), AdvicePool(as_of, _reusable_advices(before))
-    if choices_since_signing(design) and (draft := _advice_on_draft(design, as_of, before)):
-        proposal = proposal_of(draft)
-        shown = [
-            replace(variant, advice=_with_signature_of(variant.advice, design))
-            for variant in proposal.variants
-        ]
-        return _cached_proposal(design, shown, proposal.chosen, pool)
+    if in_draft := _variants_in_draft(design, as_of, before):
+        return _cached_proposal(design, *in_draft, pool)
     built = with_sites_as_signed(design, pool)
     unsigned = replace(design, signed=design_before_signing(built).signed)
-    ranking = search_and_rank_variants(without_adopted_or_proposed_answers(unsigned), pool)
-    shown, chosen = _variants_and_chosen_number(unsigned, ranking, pool)
+    if unsigned != design and (in_draft := _variants_in_draft(unsigned, as_of, before)):
+        shown, chosen = in_draft
+    else:
+        ranking = search_and_rank_variants(without_adopted_or_proposed_answers(unsigned), pool)
+        shown, chosen = _variants_and_chosen_number(unsigned, ranking, pool)
     if (signed := signed_proposal(built)) is not None:
         shown, chosen = _with_signed_variant(shown, chosen, replace(built, proposed=signed), pool)
     elif built is not design:
@@ -159,6 +157,20 @@ def propose(design: Design, as_of: str, before: Advice | None = None) -> Proposa
     if built is not design:
         shown[chosen - 1] = replace(shown[chosen - 1], condition=ONE_STRETCHED, is_default=True)
     return _cached_proposal(design, shown, chosen, pool)
+
+
+def _variants_in_draft(
+    design: Design, as_of: str, before: Advice | None
+) -> tuple[list[Variant], int] | None:
+    """Return the variants and the chosen number, if choices were taken in the design's draft."""
+    if not (choices_since_signing(design) and (draft := _advice_on_draft(design, as_of, before))):
+        return None
+    proposal = proposal_of(draft)
+    shown = [
+        replace(variant, advice=_with_signature_of(variant.advice, design))
+        for variant in proposal.variants
+    ]
+    return shown, proposal.chosen
 
 
 def _with_signed_variant(
