@@ -16,6 +16,7 @@ WEIGHTS = (
     "relative-weights-of-hosts",
     "relative-weights-of-storage",
     "relative-weights-of-networks",
+    "relative-weights-of-azure",
 )
 OVERHEAD = "storage-is-bought-with-its-overhead"
 LIST_PRICES = {Kind.WINDOWS_LICENCE: "windows-list-prices", Kind.SQL_LICENCE: "sql-list-prices"}

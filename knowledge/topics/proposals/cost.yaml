@@ -68,17 +68,16 @@
   en: >-
     Weights: switch 900-2200, port 25-60; FC switch 1500-3000, HBA port 120-240; load balancer
     1000-3500; witness 30-250; USB device server 50-300; Mbps of WAN 10-50; link between buildings
-    1500-6000; TB of backup 25-70. In Azure: VM 300-420, TB 400-900, domain controller with its VPN
-    1500-3500.
-  ja: スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、USB サーバー 50-300、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70、Azure は 1 台 300-420、1 TB 400-900、ドメイン コントローラー (VPN を含む) 1500-3500 とする。
+    1500-6000; TB of backup 25-70.
+  ja: スイッチ 900-2200、ポート 25-60、FC スイッチ 1500-3000、HBA ポート 120-240、ロード バランサー 1000-3500、クォーラム監視 30-250、USB サーバー 50-300、回線 1 Mbps 10-50、建物間の回線 1500-6000、バックアップ 1 TB 25-70 とする。
   sources:
     - {id: failover-cluster-topologies, section: Introduction}
   strength: recommended
   certainty: judgement
   reasoning:
     en: >-
-      The unit is that of the hosts. WAN links and Azure are paid by the month, and count for five years.
-    ja: 単位はホストの重みと同じである。月額で支払う回線と Azure は、5 年分とする。
+      The unit is that of the hosts. WAN links are paid by the month, and count for five years.
+    ja: 単位はホストの重みと同じである。月額で支払う回線は、5 年分とする。
   values:
     switch: 900-2200
     port: 25-60
@@ -90,6 +89,19 @@
     line_mbps: 10-50
     campus_link: 1500-6000
     backup_tb: 25-70
+  checked: 2026-12-26
+
+- id: relative-weights-of-azure
+  en: "Weights in Azure: VM 300-420, TB 400-900, domain controller with its VPN 1500-3500."
+  ja: Azure は、仮想マシン 1 台 300-420、1 TB 400-900、ドメイン コントローラー (VPN を含む) 1500-3500 とする。
+  sources:
+    - {id: failover-cluster-topologies, section: Introduction}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: The unit is that of the hosts. Azure is paid by the month, and counts for five years.
+    ja: 単位はホストの重みと同じである。月額で支払う Azure は、5 年分とする。
+  values:
     azure_instance: 300-420
     azure_controller: 1500-3500
     azure_tb: 400-900
