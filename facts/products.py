@@ -67,6 +67,7 @@ class Product:
     purposes: tuple[str, ...] = ()
     least_members: Mapping[str, str] = field(default_factory=dict)
     least_members_on_linux: Mapping[str, str] = field(default_factory=dict)
+    upgraded_on_new_vms: str | None = None
 
 
 _UNKNOWN_PRODUCT = Product(name={}, size=())
@@ -131,6 +132,7 @@ def _product_from_table_entry(entry: Mapping[str, Any]) -> Product:
         traits=frozenset(map(Trait, entry.get("traits", ()))),
         balanced_deployment=entry.get("balanced_deployment"),
         synchronous_standby=entry.get("synchronous_standby"),
+        upgraded_on_new_vms=entry.get("upgraded_on_new_vms"),
         name_parts=tuple(entry.get("name_parts", ())),
         purposes=tuple(entry.get("purposes", ())),
         least_members=entry.get("least_members", {}),

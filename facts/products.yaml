@@ -6,6 +6,8 @@
 # traits               see Trait in products.py
 # balanced_deployment  the deployment whose members need a load balancer
 # synchronous_standby  the record which says that the product's own standby can lose nothing
+# upgraded_on_new_vms  the record which says that a new guest OS takes new VMs, and so does an upgrade
+#                      from a release up to its value `up_to`
 # least_members        by deployment, the record whose value `machines` is its least number of servers;
 #                      without an entry, that is a pair where guests take over, and else one
 # least_members_on_linux  the same, where Linux differs
@@ -34,6 +36,7 @@ exchange:
   deployments: [standalone, dag]
   traits: [transaction-log, availability-groups]
   balanced_deployment: dag
+  upgraded_on_new_vms: exchange-moves-to-new-servers
   name_parts: [exch, exchange, mbx]
   purposes: [exchange server, exchange]
 

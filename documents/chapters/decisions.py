@@ -11,10 +11,8 @@ from knowledge.briefing.answers.replies import MethodChoice
 from knowledge.estate.assessment.answered_conditions import CONFIRM
 from knowledge.estate.assessment.model import Measure
 from knowledge.text.briefing.replies import method_choice_text
-from knowledge.text.estate.machine_sets import join_names_with_and
+from knowledge.text.plan.results import numbers_text
 from knowledge.text.search.customer_decisions import ChoiceText, DecisionText
-
-_MIN_RANGE = 3
 
 
 def option_column_headings(context: Context) -> list[str]:
@@ -57,13 +55,8 @@ def architects_reason_for_method_text(context: Context, choice: MethodChoice) ->
 
 def format_decision_numbers(context: Context, numbers: Sequence[int]) -> str:
     """Return a reference to decisions by number. Three or more in a row become a range."""
-    first, last = numbers[0], numbers[-1]
-    if len(numbers) == 1:
-        return context.text("deciding.numbers.one", numbers=first)
-    named = join_names_with_and(map(str, numbers), context.language)
-    if last - first + 1 == len(numbers) >= _MIN_RANGE:
-        named = context.count_range_text(first, last)
-    return context.text("deciding.numbers", numbers=named)
+    key = "deciding.numbers.one" if len(numbers) == 1 else "deciding.numbers"
+    return context.text(key, numbers=numbers_text(numbers, context.language))
 
 
 def section_with_details(decision: kinds.Decision) -> str:

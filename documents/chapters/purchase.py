@@ -67,10 +67,11 @@ _BACKUP_ARITHMETIC = (
 _MAX_COLUMNS = 2
 
 
-def purchase_summary_paragraph(context: Context) -> str:
+def purchase_summary_paragraph(context: Context, *, is_listed: bool = True) -> str:
     """Return page one's paragraph on what to buy, with the price and any caveats.
 
     It names the main items in one sentence, and the network ports that existing hosts lack.
+    ``is_listed`` means that the order list of the document has the same items.
     """
     order, language = context.assessment.order_items, context.language
     if not context.workloads:
@@ -78,9 +79,8 @@ def purchase_summary_paragraph(context: Context) -> str:
     what = escape(capitalise_first_letter(main_purchases_text(order, language))) or context.text(
         "order.nothing"
     )
-    texts = [
-        context.with_section_reference(context.text("front_page.buy.items", what=what), "order")
-    ]
+    items = context.text("front_page.buy.items", what=what)
+    texts = [context.with_section_reference(items, "order") if is_listed else items]
     texts += (_total_price_text(context), unordered_backup_sentence(context))
     texts += map(escape, order_caveat_sentences(context.assessment, language))
     if len(context.sites) <= 1:

@@ -29,7 +29,7 @@ from knowledge.reasoning.explain.obstacles import parent_option_may_be_chosen
 from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
 from knowledge.text.explanation import fact_text, noted_name, worst_first
 from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
-from knowledge.text.search.plan import plan_rows
+from knowledge.text.search.plan import finding_rows
 
 _NUMBERS = {topic: number for number, topic in enumerate(DECISIONS, 1)}
 """A topic's number is the same in every design, so that records keep their names."""
@@ -105,7 +105,7 @@ def _customer_decision_markdown(context: Context, text: DecisionText) -> str:
             heading(1, escape(text.question)),
             *(
                 escape(row.problem)
-                for row in plan_rows(context.advice, context.language)
+                for row in finding_rows(context.advice, context.language)
                 if row.numbered.id == text.numbered.id
             ),
             heading(2, context.text("handover.record.options")),

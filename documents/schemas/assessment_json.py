@@ -29,12 +29,11 @@ from knowledge.text.estate.assessment import status_reason_with_remarks
 from knowledge.text.estate.conditions import condition_text
 from knowledge.text.estate.order import item_description, item_unit_label
 from knowledge.text.estate.verdict import design_verdict_with_sources
+from knowledge.text.plan.results import improvements_sentence, plan_outcome_sentence
 from knowledge.text.search.customer_decisions import customer_decision_texts
 from knowledge.text.search.plan import (
     PlanRow,
     improvement_rows,
-    improvements_sentence,
-    plan_outcome_sentence,
     plan_rows,
 )
 from knowledge.text.search.refusals import worded_refusals
@@ -140,14 +139,15 @@ def _plan_data(advice: Advice, language: str) -> Data | None:
 
 
 def _improvements_data(advice: Advice, language: str) -> Data | None:
-    if not (improvements := improvements_of(advice)):
+    if not improvements_of(advice):
         return None
     after, rows = advice_after_all_changes(advice), improvement_rows(advice, language)
     return {
         "summary": improvements_sentence(advice, language),
         "changes": [
-            _change_data(row, improvement.choice)
-            for row, improvement in zip(rows, improvements, strict=True)
+            _change_data(row, row.finding.improvement.choice)
+            for row in rows
+            if row.finding.improvement
         ],
         "conditions": _conditions_data(after, language),
         "order": _order_data(after, language),

@@ -134,6 +134,11 @@ _DECISIONS = {
             "side_changes": {"description": "All else that choosing back restores.", **_CHOSEN},
             "held": {"description": "The proposals that the decision fixes.", **_CHOSEN},
             "replaced_choice": _REMARK,
+            own_words.NUMBER: {
+                "description": "The number that a decided row of the plan keeps.",
+                "type": ["integer", "string"],
+                "minimum": 1,
+            },
             own_words.CONFIRMED_MBPS: {
                 "description": "The speed up to which a confirmed restore holds.",
                 "type": ["integer", "string"],

@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from hashlib import sha256
 
 from facts.files.strict_yaml import Node, StrictReader
@@ -34,7 +35,7 @@ ANSWERS = (ACCEPTED, DECLINED)
 MAX_BACKGROUND_LENGTH = 4000
 MAX_REMARK_LENGTH = MAX_TEXT_LENGTH
 MAX_REPLIES = 5000
-CONFIRMED_MBPS = "confirmed_mbps"
+CONFIRMED_MBPS, NUMBER = "confirmed_mbps", "number"
 _CHECKSUM_LENGTH = 8
 _ANSWER_LISTS = ("changes", "side_changes", "held")
 _LINE_BREAK = re.compile("\r\n|[\n\r\v\f\x85\u2028\u2029]")
@@ -67,6 +68,8 @@ class Reply:
     replaced_choice: str = ""
     confirmed_mbps: int = 0
     """The sold speed up to which a confirmed restore holds; 0 for any, as in releases up to 1.8."""
+    number: int = 0
+    """The number of a decided row of the plan, which it keeps; 0 for any other decision."""
 
     @property
     def has_changed_design(self) -> bool:
@@ -130,6 +133,7 @@ def reply_fields(reply: Reply) -> dict[str, object]:
     return {
         **{key: getattr(reply, key) for key in _READERS},
         CONFIRMED_MBPS: reply.confirmed_mbps,
+        NUMBER: reply.number,
         "sites": [*reply.sites],
         "workloads": [*reply.workloads],
         **{key: [*map(chosen_answer_fields, getattr(reply, key))] for key in _ANSWER_LISTS},
@@ -174,11 +178,12 @@ _READERS: Mapping[str, Callable[[str], str]] = {
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
     reader.report_unknown_keys(
-        fields, [*_READERS, "sites", "workloads", CONFIRMED_MBPS, *_ANSWER_LISTS]
+        fields, [*_READERS, "sites", "workloads", CONFIRMED_MBPS, NUMBER, *_ANSWER_LISTS]
     )
-    mbps = 0
-    if CONFIRMED_MBPS in fields:
-        mbps = reader.read_scalar_value(fields[CONFIRMED_MBPS], _parse_mbps, CONFIRMED_MBPS) or 0
+
+    def count(key: str, examples: str) -> int:
+        parse = partial(_parse_positive_number, examples=examples)
+        return (reader.read_scalar_value(fields[key], parse, key) or 0) if key in fields else 0
 
     def answers(key: str, *required: str) -> tuple[ChosenAnswer, ...]:
         nodes = reader.read_sequence(fields.get(key))
@@ -195,13 +200,14 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
         changes=answers("changes", "question", "value"),
         side_changes=answers("side_changes", "question"),
         held=answers("held", "question"),
-        confirmed_mbps=mbps,
+        confirmed_mbps=count(CONFIRMED_MBPS, "10, 20, 30, 50, 100 …"),
+        number=count(NUMBER, "1, 2, 3 …"),
     )
 
 
-def _parse_mbps(text: str) -> int:
+def _parse_positive_number(text: str, *, examples: str) -> int:
     if not re.fullmatch("[1-9][0-9]{0,14}", digits := to_half_width_stripped(text)):
-        raise ScalarProblem("word", "10, 20, 30, 50, 100 …")
+        raise ScalarProblem("word", examples)
     return int(digits)
 
 

@@ -24,6 +24,8 @@ Edit = tuple[Point, Value | None]
 """A changed answer; None removes it."""
 ACCEPT = "accept"
 """The choice of living with a miss, an open question or a risk."""
+WITHDRAW = "withdraw"
+"""The choice of taking back a fix that has become needless."""
 CURED_TOPICS = ("refused", "missed")
 NO_COPY = ("second_copy", "")
 """The obstacle of a system that has no acceptable copy for the loss of its site."""

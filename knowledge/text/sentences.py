@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from itertools import accumulate
 
 from knowledge.advice import Reason
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase, wording_catalogue
 
+_MOST_IN_CELL = {"en": 40, "ja": 140}
+"""In words, and in Japanese in characters."""
 _SENTENCE_END = {
     "en": re.compile(r"(?:(?<=[a-z0-9)])|(?<=[A-Z]{2}))\.(?= [A-Z])"),
     "ja": re.compile(r"。"),
@@ -38,6 +41,13 @@ def with_thousands_separators(values: Iterable[tuple[str, int | str]]) -> dict[s
 def join_phrases_for_table_cell(texts: Iterable[str], language: str) -> str:
     """Join phrases for a table cell. The phrases may contain commas themselves."""
     return phrase("documents.join.parts", language).join(texts)
+
+
+def count_fitting_in_cell(sentences: Iterable[str], language: str) -> int:
+    """Return how many of some sentences a cell of page one takes. It always takes the first."""
+    lengths = (len(text) if language == "ja" else len(text.split()) for text in sentences)
+    totals = accumulate(lengths)
+    return max(1, sum(total <= _MOST_IN_CELL[language] for total in totals))
 
 
 def split_into_sentences(text: str, language: str) -> list[str]:

@@ -2,11 +2,6 @@
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
 way-out: {en: "{way}.", ja: "{way}。"}
-title.too-few-hosts: {en: "Too few hosts at {whom}", ja: "{whom}のホスト台数の不足"}
-title.support: {en: "Vendor support for {whom}", ja: "{whom}のサポート要件への対応"}
-missed.not-met: {en: "Not met for {whom}: {what}", ja: "{whom}: {what}が未達"}
-missed.at-risk: {en: "At risk for {whom}: {what}", ja: "{whom}: {what}に未達のおそれ"}
-missed.unknown: {en: "Not known for {whom}: {what}", ja: "{whom}: {what}を判定不可"}
 open.of: {en: "{who}: {what}", ja: "{what} ({who})"}
 mirror.advice: {en: "Have the vendor confirm the models and the way of failover.", ja: 対応機種と切り替え方法をベンダーに確認する。}
 vendor-copy.advice: {en: "Have the vendor confirm the releases, the interval and the way of failover.", ja: 対応バージョン、複製の間隔、切り替え方法をベンダーに確認する。}
@@ -17,7 +12,6 @@ restore-hosts.send: {en: "Sending the backups takes {mbps} Mbps. No WAN link is 
 restore-hosts.within: {en: "The recovery time assumes that the hosts are ready within {hours} h.", ja: "復旧時間は、代替のホストを {hours} 時間以内に用意できることを前提とする。"}
 restore-hosts.place: {en: "The backup at {sites} is restored there, so the hosts need room, power and access for the users there.", ja: "{sites}に保管したバックアップは現地で復元するため、代替のホストの設置場所、電源、利用者からの接続経路が現地に必要である。"}
 restore-hosts.server: {en: "The restore also needs a backup server that is not lost with {sites}.", ja: "復元には、{sites}とともに被災しないバックアップ サーバーも必要である。"}
-each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 unstated.witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}
 none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断を要する事項はない。"}
 unstated.controller-at-site: {en: "Does a domain controller run at {sites}?", ja: "{sites}のドメイン コントローラーの有無"}

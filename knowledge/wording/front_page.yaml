@@ -1,6 +1,7 @@
 # Page one of the rationale. What stands in braces is filled in, as Markdown.
 title.move: {en: "Moving {site} from vSphere to Hyper-V", ja: "{site}の vSphere から Hyper-V への移行 基本設計書"}
 proposes: {en: "We propose {what}.", ja: "{what}を構成する。"}
+as-specified: {en: "As specified, the design has {what}.", ja: "指定どおりの設計では、{what}を置くことになる。"}
 stays: {en: "The existing platform stays: {what}.", ja: "{what}は、既設のものを継続して使用する。"}
 changes: {en: "After the changes below, the existing platform consists of {what}.", ja: "既設の基盤は、後述の変更を行ったうえで、{what}として使用する。"}
 adds: {en: "We add {what}.", ja: "{what}を追加する。"}

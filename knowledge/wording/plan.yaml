@@ -1,11 +1,13 @@
 # The plan of a design with faults, as plain text.
 title: {en: Recommended changes, ja: 推奨する対策}
-title.disaster: {en: Disaster recovery, ja: 災害対策の不足}
-title.protection: {en: Protection against failures, ja: 障害対策の不足}
+title.findings: {en: Findings and changes, ja: 指摘事項と対策}
+in-full: {en: Findings in full, ja: 指摘事項の詳細}
 options: {en: "Options for each change", ja: "対策ごとの選択肢"}
 column.number: {en: "No.", ja: "No."}
 column.problem: {en: Problem, ja: 問題点}
 column.change: {en: Recommended change, ja: 推奨する対策}
+column.decided-change: {en: Change, ja: 対策}
+column.decided: {en: Decided, ja: 決定}
 column.target: {en: Target (RTO / RPO), ja: 目標 (RTO / RPO)}
 column.now: {en: Now, ja: 現状}
 column.after: {en: After the changes, ja: 対策後}
@@ -14,21 +16,35 @@ recovery: {en: "{way}, {outage} / {loss}", ja: "{way}、{outage} / {loss}"}
 recovery.lost: {en: "{way}, all data is lost", ja: "{way}、全データを喪失"}
 note: {en: "Figures are the worst-case downtime / data loss. Their targets are the recovery time objective (RTO) and recovery point objective (RPO).", ja: "値は、最悪の場合の停止時間 / データ損失の見込み。RTO は目標復旧時間、RPO は目標復旧時点。"}
 new-target: {en: "(new target: {what})", ja: "(変更後の目標: {what})"}
-net-order: {en: "Together they change it as follows: {order}.", ja: "すべて実施した場合の調達品の増減: {order}。"}
-remains: {en: "This remains after the changes above.", ja: "上記の対策後も、次の問題が残る。"}
+new-shortage: {en: "The other changes add to the load.", ja: "ほかの対策により、必要量が増えるためである。"}
 takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を追加する。"}
-not-ordered: {en: "These changes are not in the order list until they are decided.", ja: "これらの対策は、決定するまで調達品に含めない。"}
+buy: {en: "To buy, with these changes", ja: 対策を実施する場合の調達品}
+not-ordered: {en: "Section {number} lists the order as it stands, and gets these changes once they are decided.", ja: "{number}節は現状の設計の調達品であり、対策は決定後に反映する。"}
+not-approved: {en: "The open changes are not approved, and this order does not include them.", ja: "未決の対策は承認されておらず、この調達品には含まない。"}
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
 in-order: {en: "Each consequence and each change to the order is that after the earlier changes.", ja: "影響と調達品の増減は、それより前の対策を実施した後の構成との差である。"}
-postponed.title: {en: Problems whose fixes are still to be worked out, ja: 対策を今後検討する問題点}
 postponed.folded: {en: "{count} further problems; section {number} lists them.", ja: "ほかに{count}件の問題点がある ({number}節を参照)。"}
+postponed.folded.rationale: {en: "{count} further problems; the rationale lists them.", ja: "ほかに{count}件の問題点がある (設計書を参照)。"}
+rest: {en: "Section {number} has the rest.", ja: "続きは{number}節に示す。"}
+rest.rationale: {en: "The rationale has the rest.", ja: "続きは設計書に示す。"}
+
+# The column "Decided".
+state.open: {en: open, ja: 未決}
+state.open.sentence: {en: Open., ja: 未決。}
+state.not-approved: {en: "open, not approved", ja: 未決 (未承認)}
+state.not-approved.sentence: {en: "Open, and not approved.", ja: 未決 (未承認)。}
+state.taken: {en: "yes", ja: 実施}
+state.taken.sentence: {en: Yes., ja: 実施。}
+state.accepted.sentence: {en: "No: the risk is accepted.", ja: 見送り (リスクを受容)}
+remark: {en: "“{remark}”", ja: "「{remark}」"}
+needless: {en: "Nothing goes wrong without this change any longer.", ja: "現在の条件では、この対策がなくても問題は生じない。"}
 
 # The result, by the number of changes and of concessions among them.
-with.one.0: {en: "With the change below", ja: "次の対策"}
-with.one.1: {en: "With the change below, which relaxes a target", ja: "目標の緩和を伴う次の対策"}
-with.many.0: {en: "With the {count} changes below", ja: "次の{count}件の対策"}
-with.many.1: {en: "With the {count} changes below, one of which relaxes a target", ja: "次の{count}件の対策 (うち 1 件は目標の緩和)"}
-with.many.2: {en: "With the {count} changes below, {relaxing} of which relax targets", ja: "次の{count}件の対策 (うち{relaxing}件は目標の緩和)"}
+with.one.0: {en: "With change {numbers}", ja: "対策 No. {numbers}"}
+with.one.1: {en: "With change {numbers}, which relaxes a target", ja: "目標の緩和を伴う対策 No. {numbers}"}
+with.many.0: {en: "With changes {numbers}", ja: "対策 No. {numbers}"}
+with.many.1: {en: "With changes {numbers}, one of which relaxes a target", ja: "対策 No. {numbers} (うち 1 件は目標の緩和)"}
+with.many.2: {en: "With changes {numbers}, {relaxing} of which relax targets", ja: "対策 No. {numbers} (うち{relaxing}件は目標の緩和)"}
 then.met: {en: "{changes}, all requirements would be met.", ja: "{changes}により、すべての要件を満たす。"}
 then.accepted: {en: "{changes}, only what the customer has accepted would stay unmet or at risk.", ja: "{changes}により、受容済みの事項を除いて要件を満たす。"}
 then.not-met: {en: "{changes}, some requirements would still not be met.", ja: "{changes}を実施しても、満たせない要件が残る。"}
@@ -38,6 +54,28 @@ to-enter: {en: "That takes further answers: {what}.", ja: "判定には、{what}
 provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前提とする。"}
 partial: {en: "This plan is partial: the other fixes are worked out once these points are decided.", ja: "ここに示す対策は一部であり、残りは、これらの決定後に検討する。"}
 no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
+
+# The result once rows are decided.
+accepted.one: {en: "The risk of No. {numbers} was accepted.", ja: &accepted "No. {numbers}のリスクは受容済みである。"}
+accepted.many: {en: "The risks of Nos. {numbers} were accepted.", ja: *accepted}
+accepted.not-met.one: {en: "This design does not meet all requirements: the risk of No. {numbers} was accepted.", ja: &not-met "No. {numbers}のリスクを受容したため、本設計には満たせない要件がある。"}
+accepted.not-met.many: {en: "This design does not meet all requirements: the risks of Nos. {numbers} were accepted.", ja: *not-met}
+accepted.at-risk.one: {en: "This design may miss a requirement: the risk of No. {numbers} was accepted.", ja: &at-risk "No. {numbers}のリスクを受容したため、本設計には満たせないおそれのある要件がある。"}
+accepted.at-risk.many: {en: "This design may miss a requirement: the risks of Nos. {numbers} were accepted.", ja: *at-risk}
+accepted.unknown.one: {en: "This design cannot be judged in full: the risk of No. {numbers} was accepted.", ja: &unknown "No. {numbers}のリスクを受容したため、本設計には判定できない要件がある。"}
+accepted.unknown.many: {en: "This design cannot be judged in full: the risks of Nos. {numbers} were accepted.", ja: *unknown}
+others.met: {en: "All other requirements are met.", ja: "そのほかの要件は満たす。"}
+others.once: {en: "All other requirements are met once {done}.", ja: "そのほかの要件は、{done}ことで満たす。"}
+others.unknown: {en: "Some requirements cannot be judged yet.", ja: "判定できない要件も残る。"}
+once-and: {en: "It does so once {done}, and depends on {what}.", ja: "{done}ことに加え、{what}が前提である。"}
+done.one: {en: "change {numbers} is made", ja: &done "対策 No. {numbers}を実施する"}
+done.many: {en: "changes {numbers} are made", ja: *done}
+included.one: {en: "This result includes change {numbers}, which is decided.", ja: &included "この判定は、決定済みの対策 No. {numbers}の実施を前提とする。"}
+included.many: {en: "This result includes changes {numbers}, which are decided.", ja: *included}
+relaxed.one: {en: "Change {numbers} relaxes a requirement.", ja: &relaxed "対策 No. {numbers}は、要件の緩和を伴う。"}
+relaxed.many: {en: "Changes {numbers} relax requirements.", ja: *relaxed}
+outdated.one: {en: "Change {numbers} is more than the design now needs.", ja: &outdated "対策 No. {numbers}は、現在の条件では過剰である。"}
+outdated.many: {en: "Changes {numbers} are more than the design now needs.", ja: *outdated}
 
 # The rows that no requirement needs.
 improve.mark: {en: "Not required:", ja: "任意:"}
@@ -72,19 +110,42 @@ when.named-site: {en: "When {sites} is lost", ja: "{sites}の被災時"}
 when.named-location: {en: "When one location of {sites} is lost", ja: "{sites}の一方の設置場所の被災時"}
 when.site-and-hosts: {en: "When {sites} is lost and then {down} of the recovery hosts", ja: "{sites}の被災後、切り替え先のホスト{down}台の停止時"}
 short.memory: {en: "{when}, {whom} has {has} GB of memory and needs {needs}.", ja: "{when}に、{whom}のメモリが不足する (必要 {needs} GB、使用可能 {has} GB)。"}
-short.disk: {en: "{when}, {whom} has {has} GB of disk space and needs at least {needs}.", ja: "{when}に、{whom}のディスク容量が不足する (必要 {needs} GB 以上、使用可能 {has} GB)。"}
+short.disk: {en: "{when}, {whom} has {has} of disk space. With checkpoints, logs and free space it needs {needs}.", ja: "{when}に、{whom}のディスク容量が不足する (チェックポイント、ログ、空き領域を含めて必要 {needs}、使用可能 {has})。"}
 short.processors: {en: "{when}, {whom} has room for {has} vCPUs and needs {needs}.", ja: "{when}に、{whom}のプロセッサが不足する (必要 {needs} vCPU、使用可能 {has} vCPU)。"}
 short.bandwidth: {en: "The {whom} has {has} Mbps and needs {needs}.", ja: "{whom}は{has} Mbps であるが、必要な帯域は{needs}である。"}
 short.retention: {en: "Backups of {whom} are kept for {has}; the requirement is {needs}.", ja: "{whom}のバックアップの保持期間が不足する (必要 {needs}、現状 {has})。"}
 short.ports: {en: "The networks at {whom} need {needs} ports on each host.", ja: "{whom}のネットワークには、各ホストに{needs}ポートが必要である。"}
+affects: {en: "This affects {whom}.", ja: "対象は{whom}である。"}
+check.guest-support-ended: {en: "Support has ended for {release}, the guest OS of {whom}.", ja: "{whom}のゲスト OS ({release}) は、サポートが終了している。"}
+check.guest-too-old: {en: "Windows Server {guest}, the guest OS of {whom}, is not supported on {host} hosts.", ja: "{whom}のゲスト OS (Windows Server {guest}) は、{host}のホストではサポート対象外である。"}
+check.guest-too-new: {en: "Windows Server {guest}, the guest OS of {whom}, needs hosts on {needed} or later; these run {host}.", ja: "{whom}のゲスト OS (Windows Server {guest}) には{needed}以降のホストが必要であるが、ホストは{host}である。"}
+check.partners-on-one-host: {en: "The redundant VMs of {whom} run on the same host, {host}.", ja: "{whom}の冗長構成の仮想マシンが、同じホスト ({host}) で稼働している。"}
+check.too-few-hosts: {en: "With its storage and spare hosts, the cluster at {whom} needs {needed} hosts.", ja: "{whom}のクラスターには、ストレージ構成と予備ホストの条件から、{needed}台のホストが必要である。"}
+check.no-isolated-backup: {en: "No backup of {whom} is offline or immutable, so an attack can destroy the backups too.", ja: "{whom}には、オフラインまたは書き換え不可のバックアップがないため、攻撃でバックアップも失うおそれがある。"}
+check.machine-too-large: {en: "A VM of {whom} has {needed} GB, and does not start on a host with {limit} GB.", ja: "{whom}の仮想マシン ({needed} GB) は、使用可能なメモリが{limit} GB のホストでは起動できない。"}
+check.memory-in-pieces: {en: "{when}, {whom} has enough memory in total, but a large VM can be left without a host that has room.", ja: "{when}に、{whom}のメモリは合計では足りるが、大きな仮想マシンを収容できるホストが残らないおそれがある。"}
+check.replica-on-an-older-release: {en: "The replicas of {whom} may not start, because the recovery hosts run an older release.", ja: "復旧先のホストの OS が古いため、{whom}のレプリカを起動できないおそれがある。"}
+finding.product-out-of-support: {en: "Support has ended for {release}, which runs {whom}.", ja: "{whom}で使用している{release}は、サポートが終了している。"}
+finding.guest-out-of-support: {en: "Support has ended for the guest OS of {whom}.", ja: "{whom}のゲスト OS は、サポートが終了している。"}
+finding.hosts-out-of-support: &hosts {en: "Support has ended for {release}, the release of the hosts at {whom}.", ja: "{whom}のホストの OS ({release}) は、サポートが終了している。"}
+finding.new-hosts-out-of-support: *hosts
+subject.too-few-adapters: {en: network ports, ja: NIC ポート数}
+subject.too-few-hosts: {en: number of hosts, ja: ホストの台数}
+subject.guest-support-ended: &guest {en: guest OS, ja: ゲスト OS}
+subject.guest-too-old: *guest
+subject.guest-too-new: *guest
+subject.guest-unconfirmed: *guest
+subject.machine-too-large: {en: memory of the hosts, ja: ホストのメモリ容量}
+subject.replica-on-an-older-release: {en: release of the recovery hosts, ja: 復旧先のホストの OS}
 miss.rto: {en: "{when}, {whom} can be down for {time}; the RTO is {target}.", ja: "{when}に、{whom}は最長で{time}停止する (RTO は{target})。"}
 miss.rpo: {en: "{when}, {whom} can lose {time} of data; the RPO is {target}.", ja: "{when}に、{whom}のデータ損失は最大で{time}になる (RPO は{target})。"}
 miss.down: {en: "{when}, {whom} would stay down.", ja: "{when}に、{whom}は停止したままになる。"}
 miss.unbounded: {en: "{when}, {whom} may not recover as required.", ja: "{when}に、{whom}を要件どおりに復旧できないおそれがある。"}
+barrier.guest-cluster: {en: "Its guest cluster rules out Hyper-V Replica here.", ja: "この構成では、ゲスト クラスターのままでは Hyper-V レプリカを使用できない。"}
 barrier.distance: {en: "An RPO of 0 needs synchronous replication, and so sites within about 5 ms.", ja: "RPO を 0 にするには同期レプリケーションが必要であり、サイト間の往復遅延は約 5 ms 以下に限られる。"}
 barrier.failover-time: {en: "Even an automatic failover takes longer than this RTO.", ja: "自動フェールオーバーでも、この RTO には収まらない。"}
 barrier.sql-in-azure: {en: "For a faster failover with recovery in Azure, the usual design, which we do not assess, is an availability group with a replica on an Azure VM.", ja: "Azure を復旧先としながら短時間で切り替えるには、Azure VM に可用性レプリカを置く構成が一般的であるが、本書の評価の対象外である。"}
-barrier.no-method: {en: "We found no supported method that meets the requirement with the systems and sites as specified.", ja: "指定されたシステムと拠点の条件では、要件を満たすサポート対象の方式が見つからない。"}
+barrier.no-method: {en: "We found no supported method that meets this with these systems and sites.", ja: "指定されたシステムと拠点の条件では、要件を満たすサポート対象の方式が見つからない。"}
 
 # Fixes. {change} is "128 → 192", and {who} the site, link or system.
 enter: {en: "Enter it.", ja: "確認して入力する。"}
@@ -121,6 +182,10 @@ size.backup.kept_days: {en: "Backup retention at {who}: {change} days.", ja: "{w
 size.backup.restore_mb_s: {en: "Restore throughput at {who}: {change} MB/s.", ja: "{who}での復元速度: {change} MB/s。"}
 size.instances: {en: "VMs of {who}: {change}.", ja: "{who}の仮想マシン: {change}台。"}
 size.second_copy.interval: {en: "Replication interval of {who}: {change}.", ja: "{who}の複製間隔: {change}。"}
+release.host_release: {en: "Release of the hosts at {who}: {change}.", ja: "{who}のホストの OS: {change}。"}
+release.guest_system: {en: "Guest OS of {who}: {change}.", ja: "{who}のゲスト OS: {change}。"}
+release.product_release: {en: "Upgrade {who}: {change}.", ja: "{who}のアップグレード: {change}。"}
+single-vm: {en: "Run {who} as one VM on the host cluster.", ja: "{who}は、ホスト クラスター上の 1 台の仮想マシンで運用する。"}
 new-site: {en: "Add a recovery site.", ja: "復旧先のサイトを追加する。"}
 clustered: {en: "The hosts at {site} form a cluster on {storage}.", ja: "{site}のホストは、{storage}を使用するクラスターとする。"}
 shared-storage: {en: shared storage, ja: 共有ストレージ}
@@ -134,7 +199,8 @@ protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害�
 loses: {en: "{who} would no longer be protected by {methods} in this design.", ja: "{who}は{methods}の保護対象から外れる。"}
 measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}
 upgrade-first: {en: "Upgrade {sites} first, so that the replicas can still start.", ja: "レプリカを起動できる状態を保つため、{sites}を先にアップグレードする。"}
-upgrade-work: {en: "The order excludes this work, rebuilding where no upgrade exists, application compatibility tests and unlisted product licences.", ja: "この作業、アップグレードできない場合の再構築、アプリケーションの互換性確認、一覧にない製品ライセンスは、調達品に含まない。"}
+upgrade-work: {en: "The order excludes this work, any rebuilding, compatibility tests and unlisted licences.", ja: "この作業、再構築、互換性の確認、一覧にないライセンスは、調達品に含まない。"}
+upgrade-new-vms: {en: "New VMs replace the old ones; the order excludes their room, licences and this work.", ja: "新しい仮想マシンへの移行になる。併存に必要な容量、ライセンス、移行作業は、調達品に含まない。"}
 two-layers: {en: "We discourage a guest cluster on a host cluster.", ja: "ホスト クラスター上のゲスト クラスターは、本来は推奨しない。"}
 two-layers.rto: {en: "Without it, an RTO of {time} can be met when a host fails.", ja: "使用しない場合、ホスト障害時に達成できる RTO は{time}である。"}
 settled: {en: "This removes the problem.", ja: "この変更で問題は解消する。"}

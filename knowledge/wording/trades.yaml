@@ -10,6 +10,7 @@ unanswered.answer: {en: "Find out and enter the answer.", ja: "確認して回�
 unanswered.accept: {en: "Leave it unanswered.", ja: "未回答のままとする。"}
 unanswered.accept.note: {en: "The design is then not final.", ja: "この場合、設計は確定しない。"}
 accept: {en: "Accept the risk.", ja: "リスクを受容する。"}
+withdraw: {en: "Take this change back.", ja: "この対策を取りやめる。"}
 changed: {en: "Change the design so that the requirements are met.", ja: "要件を満たすように設計を変更する。"}
 assume: {en: "Keep it as a condition of the result.", ja: "判定の前提条件として残す。"}
 unchecked: {en: "Leave it unchecked.", ja: "未確認のままとする。"}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from documents.chapters.changes import decisions_as_signed
@@ -16,14 +16,18 @@ from documents.chapters.page_one.titles import heading_or_bold_title, titled_tab
 from documents.writing.context import Context
 from documents.writing.markdown import bullets, escape, prose
 from knowledge.briefing.answers.agreement import is_only_to_confirm
-from knowledge.briefing.answers.opening import decisions_of_plan, numbered_improvements
+from knowledge.briefing.answers.findings import State, findings_of
 from knowledge.briefing.answers.page_one_risks import (
     ENDING_SUPPORT,
     NO_SPARE_HOST,
     risks_for_page_one,
     sites_that_stop_others,
 )
-from knowledge.briefing.answers.replies import unmatched_replies
+from knowledge.briefing.answers.replies import (
+    NumberedDecision,
+    numbered_decisions,
+    unmatched_replies,
+)
 from knowledge.briefing.approval.signed_decisions import (
     DecisionState,
     SignedDecision,
@@ -43,7 +47,7 @@ from knowledge.text.briefing.risks import (
     shared_remedy_sentences,
 )
 from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
-from knowledge.text.search.customer_decisions import DecisionText, customer_decision_texts
+from knowledge.text.search.customer_decisions import DecisionText, listed_decision_text
 
 _BLANK = "–"
 _OF_PLAN = "plan.options"
@@ -97,11 +101,15 @@ def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
 
 def customer_decision_tables(context: Context) -> Iterator[str]:
     """Yield the tables of the decisions made and of the open ones; if signed, as they were then."""
-    texts = customer_decision_texts(context.advice, context.language)
-    in_plan = _ids_told_by_plan(context) | _ids_told_as_improvements(context)
-    texts = tuple(text for text in texts if text.numbered.id not in in_plan)
     as_signed = decisions_as_signed(context)
-    signed = {own.id: own for own in as_signed or ()}
+    signed = {decision.id: decision for decision in as_signed or ()}
+    # A finding has its row above, unless today's advisor sees it otherwise than the signer did.
+    told = {
+        key
+        for key in (finding.numbered.id for finding in findings_of(context.advice))
+        if not signed or (key in signed and signed[key].stands_as_signed)
+    }
+    texts = _texts_of(context, lambda numbered: numbered.id not in told)
     is_recorded = as_signed is not None and bool(context.advice.design.signed[-1].decided)
     by_state = group_by_key(
         (state_of_decision(text.numbered, signed.get(text.numbered.id)), text) for text in texts
@@ -127,40 +135,27 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
         yield context.text("approval.not-recorded")
 
 
-def _ids_told_by_plan(context: Context) -> set[str]:
-    """Return the decisions that move to chapter 2. A signed version keeps its tables whole."""
-    is_signed = decisions_as_signed(context) is not None
-    return set() if is_signed else {own.id for own in decisions_of_plan(context.advice)}
-
-
-def _ids_told_as_improvements(context: Context) -> set[str]:
-    """Return the trades of which the row of the plan says all: both options, and no remark."""
-    if decisions_as_signed(context) is not None:
-        return set()
-    return {
-        numbered.id
-        for numbered, _ in numbered_improvements(context.advice)
-        if not (numbered.reply.remark or numbered.is_reopened)
-    }
+def _texts_of(context: Context, is_shown: Callable[[NumberedDecision], bool]) -> list[DecisionText]:
+    """Word only the decisions that are shown, since the options of a taken fix take a search."""
+    shown = filter(is_shown, numbered_decisions(context.advice))
+    return [listed_decision_text(context.advice, numbered, context.language) for numbered in shown]
 
 
 def options_of_plan_table(context: Context) -> Iterator[str]:
-    """Yield the options for each row of the plan, unless page one has told them all."""
-    ids = _ids_told_by_plan(context)
-    texts = customer_decision_texts(context.advice, context.language)
-    shown = [own for own in texts if own.numbered.id in ids and _adds_to_plan(own)]
+    """Yield the options of each open finding, with their risks and their changes to the order."""
+    findings = findings_of(context.advice)
+    ids = {
+        finding.numbered.id
+        for finding in findings
+        if finding.state is State.OPEN and not finding.numbered.decision.is_postponed
+        if finding.is_required or finding.improvement
+    }
+    shown = _texts_of(context, lambda numbered: numbered.id in ids)
     yield from _options_table(context, _OF_PLAN, shown)
     if any(
         option.choice.earlier_steps and option.order for text in shown for option in text.choices
     ):
         yield context.text("plan.in-order")
-
-
-def _adds_to_plan(text: DecisionText) -> bool:
-    """Tell whether a decision has more to show than the recommended change and doing nothing."""
-    changes = [own for own in text.choices if not own.choice.is_current]
-    is_told = len(changes) == 1 and text.is_advised(changes[0])
-    return not is_told or bool(text.caveat or text.numbered.reply.remark)
 
 
 def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""The plan on page one, and the section with its alternatives and all unmet requirements."""
+"""The table of findings on page one, and the section with its details and alternatives."""
 
 from __future__ import annotations
 
@@ -11,56 +11,54 @@ from documents.chapters.page_one.titles import titled_table
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from documents.writing.outline import Section
-from knowledge.briefing.answers.opening import decisions_of_plan
-from knowledge.briefing.plan.model import is_folded
-from knowledge.briefing.plan.planning import plan_of
+from knowledge.briefing.answers.findings import State
 from knowledge.text.estate.refusal_grounds import SourcedText
-from knowledge.text.search.plan import PlanRow, improvement_rows, plan_rows, replaced_order_sentence
+from knowledge.text.plan.table import FindingsTable
+from knowledge.text.search.plan import PlanRow
 
 
-def recommended_changes_table(context: Context) -> Iterator[str]:
-    """Yield a row for each cause with its change, and say where the alternatives are."""
-    plan = plan_of(context.advice)
-    improvements = [
+def findings_table(context: Context) -> Iterator[str]:
+    """Yield a row for each cause with its change, and say where the details are."""
+    table = _table(context)
+    rows = [
         [
-            str(row.numbered.number),
-            sentences_with_footnotes(context, row.causes),
-            f"*{escape(row.mark)}* {escape(row.work)}",
+            line.number,
+            sentences_with_footnotes(context, line.row.causes),
+            _change_cell(context, line.row),
+            *([_decided_cell(context, line.row, table)] if table.has_decided_column else []),
         ]
-        for row in improvement_rows(context.advice, context.language)
+        for line in table.lines
     ]
-    if not (rows := [*_rows_with_postponed_ones_folded(context), *improvements]):
-        return
-    head = context.column_headings("number", "problem", "change", area="plan")
-    yield from titled_table(context, "plan.title", head, rows)
-    notes = [context.text("plan.not-ordered")] if improvements or (plan and plan.steps) else []
-    notes.append(escape(replaced_order_sentence(context.advice, context.language)))
-    if plan and decisions_as_signed(context) is None:
-        notes.append(context.text("plan.alternatives", number=context.section_number(SECTION.key)))
-    yield context.join_sentences(notes)
+    if rows:
+        yield from titled_table(context, table.title_key, table.headings, rows)
+        if number := context.section_number(SECTION.key):
+            yield context.text("plan.alternatives", number=number)
 
 
-def _rows_with_postponed_ones_folded(context: Context) -> Iterator[list[str]]:
-    folded = _folded_rows(context)
-    for row in plan_rows(context.advice, context.language):
-        change = [row.concession and f"**{escape(row.concession)}**", escape(row.work)]
-        if not (folded and is_folded(row.numbered.decision)):
-            problem = sentences_with_footnotes(context, row.causes)
-            yield [str(row.numbered.number), problem, context.join_sentences(change)]
-        elif row is folded[0]:
-            section = context.section_number(SECTION.key)
-            yield [
-                f"{row.numbered.number}–{folded[-1].numbered.number}",
-                context.text("plan.postponed.folded", count=len(folded), number=section),
-                context.join_sentences(change),
-            ]
+def _table(context: Context) -> FindingsTable:
+    return FindingsTable(
+        context.advice,
+        context.language,
+        is_signed=decisions_as_signed(context) is not None,
+        section=context.section_number("fixes"),
+    )
 
 
-def _folded_rows(context: Context) -> list[PlanRow]:
-    """Return the postponed causes that share one row on page one. A single one keeps its own."""
-    rows = plan_rows(context.advice, context.language)
-    folded = [row for row in rows if is_folded(row.numbered.decision)]
-    return folded if len(folded) > 1 else []
+def _change_cell(context: Context, row: PlanRow) -> str:
+    return context.join_sentences(
+        [
+            row.mark and f"*{escape(row.mark)}*",
+            row.concession and f"**{escape(row.concession)}**",
+            *map(escape, row.actions),
+            sentences_with_footnotes(context, row.caveats),
+        ]
+    )
+
+
+def _decided_cell(context: Context, row: PlanRow, table: FindingsTable) -> str:
+    state, *notes = map(escape, table.decided_texts(row))
+    is_refused = row.finding.state is State.ACCEPTED
+    return context.join_sentences([f"**{state}**" if is_refused else state, *notes])
 
 
 def sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) -> str:
@@ -71,18 +69,32 @@ def sentences_with_footnotes(context: Context, parts: Iterable[SourcedText]) -> 
     )
 
 
-def _misses_and_alternatives(context: Context) -> Iterator[str]:
-    yield from missed_requirements_table(context, with_heading=False)
-    yield from options_of_plan_table(context)
-    if folded := _folded_rows(context):
-        head = context.column_headings("number", "problem", area="plan")
-        rows = [
-            [str(row.numbered.number), sentences_with_footnotes(context, row.causes)]
-            for row in folded
+def _details_and_alternatives(context: Context) -> Iterator[str]:
+    if rows := _table(context).rows_told_in_part:
+        head = context.column_headings("number", "problem", "decided-change", area="plan")
+        cells = [
+            [
+                str(row.numbered.number),
+                sentences_with_footnotes(context, row.causes),
+                _change_cell(context, row),
+            ]
+            for row in rows
         ]
-        yield from titled_table(context, "plan.postponed.title", head, rows, level=4)
+        yield from titled_table(context, "plan.in-full", head, cells, level=4)
+    if _has_misses(context):
+        yield from missed_requirements_table(context, with_heading=False)
+    yield from options_of_plan_table(context)
 
 
-SECTION = Section(
-    "fixes", _misses_and_alternatives, lambda context: decisions_of_plan(context.advice)
-)
+def _has_misses(context: Context) -> bool:
+    rows = _table(context).rows
+    return any(row.finding.is_required and row.finding.state is not State.TAKEN for row in rows)
+
+
+def _has_details(context: Context) -> bool:
+    table = _table(context)
+    is_open = any(row.finding.state is State.OPEN for row in table.rows)
+    return is_open or _has_misses(context) or bool(table.rows_told_in_part)
+
+
+SECTION = Section("fixes", _details_and_alternatives, _has_details)

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from documents.chapters import scope
+from documents.chapters.page_one.plan import sentences_with_footnotes
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import bullets, escape
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.changes.workloads import records_against_upgrade_in_place
 from knowledge.briefing.load import gives_link_barely_enough_speed
 from knowledge.briefing.subjects.additions import additions_to_existing_hosts
 from knowledge.briefing.systems import has_stateless_standby
@@ -18,15 +20,16 @@ from knowledge.text.estate.planned_changes import (
     group_identical_changes,
     planned_change_instruction,
 )
+from knowledge.text.plan.releases import upgrade_caveats
 
 _MAX_NAMED_VMS = 2
 
 
-def planned_changes_section(context: Context) -> Iterator[str]:
-    """Yield a title and a list of the planned changes and added VMs, if there are any."""
+def planned_changes_section(context: Context, planned: Sequence[PlannedChange]) -> Iterator[str]:
+    """Yield a title and a list of some planned changes and of the added VMs, if there are any."""
     items = [
         _planned_change_bullet_text(context, changes)
-        for changes in group_identical_changes(context.blueprint.planned.values())
+        for changes in group_identical_changes(planned)
     ]
     items += _tasks_on_existing_hosts(context)
     added = sum(system.added for system in briefing_of(context.advice).systems)
@@ -42,10 +45,13 @@ def planned_changes_section(context: Context) -> Iterator[str]:
 
 
 def _planned_change_bullet_text(context: Context, changes: Sequence[PlannedChange]) -> str:
-    """Return one text for similar changes, with a warning if a link gets no spare speed."""
+    """Return one text for similar changes, with what the order excludes and other warnings."""
     texts = [escape(planned_change_instruction(changes, context.blueprint, context.language))]
     if gives_link_barely_enough_speed(briefing_of(context.advice), changes[0]):
         texts.append(context.text("planned.no-spare", mbps=f"{changes[0].value:,}"))
+    upgrades = ((change.key, change.today) for change in changes)
+    records = records_against_upgrade_in_place(context.blueprint, upgrades)
+    texts.append(sentences_with_footnotes(context, upgrade_caveats(records, context.language)))
     return context.join_sentences(texts)
 
 

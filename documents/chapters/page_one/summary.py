@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from documents.chapters import purchase, scope
+from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, plan, planned_changes, requirements
@@ -16,29 +18,28 @@ from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep
 from facts.question_bank import UNKNOWN
+from knowledge.briefing.answers.findings import changes_without_row
 from knowledge.briefing.answers.opening import (
     advice_after_all_changes,
-    decisions_of_plan,
     decisions_on_built_guest_clusters,
     is_guest_method_ours,
     opposed_guest_cluster_decisions,
 )
 from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.locality import sites_with_other_platform
+from knowledge.briefing.plan.planning import plan_with_accepted_misses
 from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.text.catalogue import LANGUAGES, join_with_catalogue_separators, phrase
 from knowledge.text.estate.machine_sets import join_names_with_and
-from knowledge.text.estate.order_lines import main_purchases_text
 from knowledge.text.estate.places import building_names
 from knowledge.text.estate.protection import guest_protection_label
 from knowledge.text.estate.verdict import (
-    headline_and_refused_wishes,
-    headline_and_remarks,
     status_and_wish_sentences,
 )
-from knowledge.text.search.plan import improvements_sentence, plan_outcome_sentence
+from knowledge.text.plan.results import opening_result
 
 _MAX_METHODS = 2
 _MAX_TARGETS = 3
@@ -64,34 +65,40 @@ def page_one_blocks(context: Context) -> Iterator[str]:
     yield from _project_background_paragraphs(context)
     yield _opening_paragraph(context)
     yield scope.scope_summary_paragraph(context)
-    yield from plan.recommended_changes_table(context)
+    yield from plan.findings_table(context)
     if "physical" in context.drawings:
         yield from figure_with_caption(context, context.drawings, "physical")
     elif context.sites:
         yield fenced_mermaid_flowchart(briefing_of(context.advice), context.language)
     yield from requirements.recovery_per_failure_table(context)
-    has_plan = bool(decisions_of_plan(context.advice))
-    if not has_plan:
+    if not plan_with_accepted_misses(context.advice):
         yield from requirements.missed_requirements_table(context)
-    yield from planned_changes.planned_changes_section(context)
-    is_empty = has_plan and not main_purchases_text(
-        context.assessment.order_items, context.language
-    )
-    if is_empty:
-        yield purchase.unordered_backup_sentence(context)
-        yield purchase.upgrade_licence_sentences(context)
-    elif purchases := purchase.purchase_summary_paragraph(context):
-        yield heading_or_bold_title(context, "front_page.buy")
-        yield purchases
+    yield from _work_and_purchases(context)
     yield from decision_tables.main_risks_list(context)
     yield from decision_tables.customer_decision_tables(context)
+
+
+def _work_and_purchases(context: Context) -> Iterator[str]:
+    """Yield one order: in a draft that with the open changes, and else the signed one."""
+    after = advice_after_all_changes(context.advice)
+    has_changes, is_signed = after is not context.advice, decisions_as_signed(context) is not None
+    is_with_changes = has_changes and not is_signed
+    ordered = replace(context, advice=after) if is_with_changes else context
+    yield from planned_changes.planned_changes_section(ordered, changes_without_row(context.advice))
+    if not (
+        purchases := purchase.purchase_summary_paragraph(ordered, is_listed=not is_with_changes)
+    ):
+        return
+    yield heading_or_bold_title(context, "plan.buy" if is_with_changes else "front_page.buy")
+    key = "plan.not-approved" if is_signed else "plan.not-ordered"
+    note = context.text(key, number=context.section_number("order")) if has_changes else ""
+    yield context.join_sentences([purchases, note])
 
 
 def _opening_paragraph(context: Context) -> str:
     """Return the result in bold, that of the plan, what is built and what we advise against."""
     advice, language = context.advice, context.language
-    opening = headline_and_refused_wishes if decisions_of_plan(advice) else headline_and_remarks
-    headline, remarks = opening(briefing_of(advice), language)
+    headline, remarks = opening_result(advice, language)
     layered = decisions_on_built_guest_clusters(advice)
     opposed = opposed_guest_cluster_decisions(advice)
     in_decisions = [
@@ -105,8 +112,6 @@ def _opening_paragraph(context: Context) -> str:
     texts = [
         f"**{escape(headline)}**",
         plan.sentences_with_footnotes(context, remarks),
-        escape(plan_outcome_sentence(advice, language)),
-        escape(improvements_sentence(advice, language)),
         _hosts_per_site_sentences(context),
         *_copy_destination_sentences(context),
         *remarks_on_copies(context),
@@ -158,7 +163,12 @@ def _sites_by_wording_key(context: Context) -> dict[str, list[str]]:
         key = "changes"
     else:
         key = "stays" if new else "assesses"
-    return {key: existing, "adds" if existing else "proposes": new}
+    after = advice_after_all_changes(context.advice)
+    is_replaced = not set(new).isdisjoint(sites_with_other_platform(context.advice, after))
+    return {
+        key: existing,
+        "as-specified" if is_replaced else "adds" if existing else "proposes": new,
+    }
 
 
 def _is_existing(context: Context, site: str) -> bool:

@@ -33,7 +33,14 @@ from knowledge.briefing.choices.locality import (
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
 from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_by
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
-from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
+from knowledge.briefing.decision_kinds import (
+    ACCEPT,
+    CURED_TOPICS,
+    WITHDRAW,
+    Choice,
+    Decision,
+    Trade,
+)
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.plan.planning import decision_for_unlisted_id, plan_of
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
@@ -196,7 +203,7 @@ def _with_record(
                 for own in owners_by_address(design)
             },
         )
-    if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME):
+    if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME, WITHDRAW):
         reply = _record_of_kept_option(after, decision, _plain_record(numbered, choice, subject))
         if choice.raised and not isinstance(decision, Trade):  # a renaming may have changed it
             reply_id = decision.id
@@ -215,6 +222,8 @@ def _with_record(
         reply = replace(reply, confirmed_mbps=mbps)
     held = design.own_words.replies.get(PENDING, Reply()).held
     reply = replace(reply, held=tuple(dict.fromkeys((*held, *reply.held))))
+    if choice.id == WITHDRAW and not (reply.held or reply.remark):
+        reply = Reply()
     words = design.own_words.with_reply(PENDING, Reply())
     return replace(design, own_words=replace(numbered, id=reply_id).words_with_reply(words, reply))
 
@@ -238,6 +247,7 @@ def _plain_record(numbered: NumberedDecision, choice: Choice, subject: str) -> R
         remark=numbered.reply.remark,
         subject=shorten_to_reply_subject(subject),
         choice=choice.id,
+        number=numbered.number if numbered.decision.topic in CURED_TOPICS else 0,
     )
 
 

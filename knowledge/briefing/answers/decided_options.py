@@ -8,10 +8,18 @@ from dataclasses import replace
 from facts.versions.recorded_choices import values_still_set
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
+from knowledge.briefing.answers.taken_fixes import taken_fixes
 from knowledge.briefing.choices.locality import advice_before_choice
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.trade_options import build_trade
-from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Choice, Decision, Trade
+from knowledge.briefing.decision_kinds import (
+    ACCEPT,
+    CURED_TOPICS,
+    WITHDRAW,
+    Choice,
+    Decision,
+    Trade,
+)
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.plan import budget
 from knowledge.briefing.plan.planning import causes_raised_by_withdrawal, plan_with_accepted_misses
@@ -20,6 +28,9 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point
 from knowledge.search.lasting_results import cached_until_deciding
 from knowledge.tables.choices import trades_by_topic
+
+_SPARE_IDS = ("cure", "cure-2", "cure-3", "cure-4")
+"""For a smaller size of a fix, whose own id the taken size has."""
 
 
 def options_of(advice: Advice, numbered: NumberedDecision) -> tuple[Choice, ...]:
@@ -41,11 +52,21 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
     own = decision.choices if isinstance(decision, Trade) else choices_of(advice, decision)
     taken = next(choice for choice in own if choice.is_current)
     is_fix = decision.topic in CURED_TOPICS
+    recorded = taken_fixes(advice).get(numbered.id) if is_fix else None
+    if recorded and recorded.is_needless:
+        yield replace(taken, is_recommended=False)
+        yield Choice(WITHDRAW, is_recommended=True, withdraws=numbered.id)
+        return
+    is_outdated = bool(recorded and recorded.is_outdated)
     lost = _targets_of_unknown_earlier_value(advice, numbered)
-    is_searched = not is_fix or numbered.is_asked_for or _is_within_budget(advice, numbered)
+    is_searched = (
+        not is_fix or numbered.is_asked_for or is_outdated or _is_within_budget(advice, numbered)
+    )
     raised = _decision_before_choice(advice, numbered) if is_searched else None
     options = choices_of(advice_before_choice(advice, numbered.id), raised) if raised else ()
-    twin = _twin_of(taken, options, is_fix=is_fix)
+    twin = None if is_outdated else _twin_of(taken, options, is_fix=is_fix)
+    used = {option.id for option in (taken, *options)}
+    spare_id = twin.id if twin else next(filter(lambda name: name not in used, _SPARE_IDS))
     if options:
         like = twin or Choice(taken.id)
         taken = replace(
@@ -57,12 +78,13 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
             asks=(),
             tried=None,
         )
-    yield replace(taken, is_acceptable=taken.is_acceptable or is_fix or not options)
+    is_acceptable = taken.is_acceptable or is_fix or not options
+    yield replace(taken, is_acceptable=is_acceptable and not is_outdated)
     for option in options or [Choice(ACCEPT if is_fix else ASSUME)]:
         if option is not twin:
             yield replace(
                 option,
-                id=twin.id if twin and option.id == taken.id else option.id,
+                id=spare_id if option.id == taken.id else option.id,
                 is_current=False,
                 withdraws=numbered.id,
                 raised=raised,

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from facts.design import Design
+from facts.sections.chosen_answers import ChosenAnswer
 from facts.sections.own_words import (
     ACCEPTED,
     DECLINED,
@@ -20,6 +22,7 @@ from knowledge.briefing.choices import described_points
 from knowledge.briefing.decision_kinds import (
     ACCEPT,
     CURED_TOPICS,
+    WITHDRAW,
     Choice,
     Conditional,
     Decision,
@@ -27,6 +30,7 @@ from knowledge.briefing.decision_kinds import (
 )
 from knowledge.briefing.decisions import customer_decisions_for
 from knowledge.briefing.failures.single_points import single_points_of_failure
+from knowledge.briefing.plan.model import is_folded
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import (
     ADD,
@@ -163,11 +167,17 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
         if signatures:  # the signed order stays
             return signed.index(key) if key in signed else len(signed), place
         is_opposed = _was_raised_against_advice(found[key], replies.get(key, _NO_REPLY))
-        if is_opposed and _is_on_existing_single_point(advice, found[key]):
+        if is_opposed and is_on_existing_single_point(advice, found[key]):
             return -1, place
         return not is_opposed, place
 
-    for number, key in enumerate(sorted(found, key=rank), 1):
+    ranked = sorted(found, key=rank)
+    faults = [key for key in ranked if found[key].topic in CURED_TOPICS]
+    numbers = {key: replies.get(earlier.get(key, key), _NO_REPLY).number for key in faults}
+    ranked[: len(faults)] = sorted(
+        _in_decided_places(faults, numbers), key=lambda key: is_folded(found[key])
+    )
+    for number, key in enumerate(ranked, 1):
         earlier_id = "" if key in replies else earlier.get(key, "")
         reply = replies.get(earlier_id or key, _NO_REPLY)
         yield NumberedDecision(
@@ -175,7 +185,15 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
         )
 
 
-def _is_on_existing_single_point(advice: Advice, decision: Decision) -> bool:
+def _in_decided_places(keys: Sequence[str], numbers: Mapping[str, int]) -> list[str]:
+    """Give each decided row the number that it had, and let the others fill the gaps in turn."""
+    ordered = [key for key in keys if not numbers[key]]
+    for key in sorted(filter(numbers.__getitem__, keys), key=numbers.__getitem__):
+        ordered.insert(numbers[key] - 1, key)
+    return ordered
+
+
+def is_on_existing_single_point(advice: Advice, decision: Decision) -> bool:
     """Ask only for the site, so that a trade keeps its place when the single point has gone."""
     clusters = blueprint_of(advice).clusters.values()
     return decision.topic in described_points.TOPICS and any(
@@ -238,8 +256,45 @@ def _outlives_its_cause(advice: Advice, reply: Reply) -> bool:
     elif entry := trades_by_topic().get(reply.topic):
         is_complete = reply.choice in entry.choices and reply.has_changed_design
     else:
-        is_complete = reply.topic in CURED_TOPICS and bool(reply.choice)
+        is_fix = reply.topic in CURED_TOPICS and reply.choice not in ("", WITHDRAW)
+        return is_fix and _fix_holds(advice.design, reply)
     return is_complete and design_agrees_with(advice.design, reply)
+
+
+def _fix_holds(design: Design, fix: Reply) -> bool:
+    """Tell whether a fix is in the design, even if a later choice has gone further with a part.
+
+    One that later fixes have replaced altogether is told in their rows.
+    """
+    still_set = values_still_set(design, fix)
+    later = [
+        next(
+            (other for other in design.own_words.replies.values() if _replaces(other, answer)), None
+        )
+        for answer in fix.changes
+        if answer not in still_set
+    ]
+    holding = [other for other in later if other and design_agrees_with(design, other)]
+    is_absorbed = later and not still_set and all(other.topic in CURED_TOPICS for other in holding)
+    return len(holding) == len(later) and not is_absorbed
+
+
+def _replaces(reply: Reply, answer: ChosenAnswer) -> bool:
+    chosen = answer.entity, answer.names, answer.question, answer.value
+    return any(
+        (later.entity, later.names, later.question, later.replaced) == chosen
+        for later in reply.changes
+    )
+
+
+def ids_of_replaced_fixes(words: OwnWords, reply_id: str) -> list[str]:
+    """Return the recorded fixes whose values another record has replaced."""
+    return [
+        key
+        for key, earlier in sorted(words.replies.items())
+        if earlier.topic in CURED_TOPICS
+        if any(_replaces(words.replies[reply_id], answer) for answer in earlier.changes)
+    ]
 
 
 def _recorded_decision(advice: Advice, reply: Reply) -> Trade:

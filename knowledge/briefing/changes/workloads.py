@@ -2,11 +2,37 @@
 
 from __future__ import annotations
 
-from facts.planned.values import planned_values_by_question
-from knowledge.estate.blueprint.model import Blueprint, Role, Workload
+from collections.abc import Iterable
 
-_WISH = "wishes.second_copy"
+from facts.planned.values import planned_values_by_question
+from facts.products import product_named_by_answer
+from facts.question_bank import Value
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Role, Workload
+from knowledge.guidance import guidance
+
+_WISH, _RELEASES = "wishes.second_copy", ("guest_system", "product_release")
 _ALTERING_THE_COPY = (_WISH, "wishes.replica_", "second_copy.", "deployment", "instances")
+
+
+def records_against_upgrade_in_place(
+    blueprint: Blueprint, changes: Iterable[tuple[AnswerKey, Value | None]]
+) -> list[str]:
+    """Return for each system that is upgraded why that takes new VMs; "" where it need not.
+
+    ``changes`` are the changed answers, each with today's value.
+    """
+    records: dict[str, str] = {}
+    for key, today in changes:
+        if key.question in _RELEASES and key.name in blueprint.workloads:
+            product = product_named_by_answer(blueprint.workloads[key.name].product)
+            record = product.upgraded_on_new_vms or ""
+            is_in_place = (
+                record
+                and key.question == "product_release"
+                and str(today) > str(guidance()[record].values["up_to"])
+            )
+            records[key.name] = records.get(key.name) or ("" if is_in_place else record)
+    return [*records.values()]
 
 
 def gains_vms(workload: Workload) -> bool:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from functools import reduce
 
 from facts.adoption import without_adopted_or_proposed_answers
 from facts.design import Design, Entity
@@ -186,36 +187,37 @@ def replaced_proposals(before: Advice, after: Advice) -> Iterator[ChosenAnswer]:
         yield from differing_answers(owner, was, now, PROPOSED)
 
 
-def advice_before_choice(advice: Advice, reply_id: str) -> Advice:
-    """Return the advice once a recorded choice is withdrawn.
+def advice_before_choice(advice: Advice, *reply_ids: str) -> Advice:
+    """Return the advice once some recorded choices are withdrawn, the latest first.
 
-    Proposals that came with the choice go with it, even if they were signed or adopted since.
+    Proposals that came with a choice go with it, even if they were signed or adopted since.
     """
 
     def withdraw() -> Advice:
-        design = without_choice(stated_design(advice), reply_id)
+        design = reduce(without_choice, reply_ids, stated_design(advice))
         decided, restored = decided_answers(design), Decided()
-        reply = advice.design.own_words.replies[reply_id]
-        for own in reply.side_changes:
-            held = decided.get((own.entity, own.names), {})
-            if (
-                own.kind == PROPOSED
-                and held
-                and held.get(own.question) == recorded_value(own, own.value)
-            ):
-                restored.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
-                    own, own.replaced
-                )
+        replies = advice.design.own_words.replies
+        changes = [
+            answer
+            for key in reply_ids
+            for answer in replies[key].side_changes
+            if answer.kind == PROPOSED
+        ]
+        for answer in changes:
+            owner = answer.entity, answer.names
+            held = decided.get(owner, {}) | restored.get(owner, {})
+            if held and held.get(answer.question) == recorded_value(answer, answer.value):
+                replaced = recorded_value(answer, answer.replaced)
+                restored.setdefault(owner, {})[answer.question] = replaced
         trial = trial_with_proposals(with_proposals_held(design, restored), advice)
-        return _without_proposals_of_choice(trial, reply)
+        return _without_proposals_of_choice(trial, changes)
 
-    return cached_until_accepting(advice, f"before {reply_id}", withdraw)
+    return cached_until_accepting(advice, f"before {' '.join(reply_ids)}", withdraw)
 
 
-def _without_proposals_of_choice(advice: Advice, withdrawn: Reply) -> Advice:
+def _without_proposals_of_choice(advice: Advice, changes: Sequence[ChosenAnswer]) -> Advice:
     """Restore what a choice replaced where the search would repeat it, as new prices can cause."""
     design = stated_design(advice)
-    changes = [own for own in withdrawn.side_changes if own.kind == PROPOSED]
     decided, restored = decided_answers(design), Decided()
     for owner in owners_by_address(design):
         proposed = proposals_of(advice.design, owner)

@@ -19,6 +19,7 @@ from knowledge.briefing.choices.ways_out import LACK_OF_PORTS
 from knowledge.briefing.decision_kinds import Missed, Refused, Remedy
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.misses import (
+    Miss,
     is_explained_only_by_reason,
     missed_rows_grouped_by_cure,
     unmet_rows_without_redundant_ones,
@@ -172,6 +173,22 @@ def _stage_and_rows_to_order_by(cause: Refused | Missed) -> tuple[_Stage, list[R
     if rows[0].measure is Measure.SUPPORT and rows[0].reason not in LACK_OF_PORTS:
         return _Stage.BLOCKED_SYSTEM if rows[0].workload else _Stage.BLOCKED_SITE, rows
     return _Stage.METHOD if rows[0].workload else _Stage.SHORTAGE, rows
+
+
+def miss_showing(misses: Sequence[Miss], cause: Refused | Missed) -> Miss | None:
+    """Return the first of some misses that shows a cause, with the rows of that cause alone."""
+    keys, names = {row.key for row in cause.rows_to_cure}, {*cause.sites, *cause.workloads}
+    is_refusal = isinstance(cause, Refused) and not cause.is_for_missed_target
+
+    def shows_cause(row: Row) -> bool:
+        if is_refusal and row.is_refusal:
+            return row.workload in names if row.workload else bool(cause.sites)
+        return row.key in keys
+
+    shown = (replace(miss, rows=tuple(filter(shows_cause, miss.rows))) for miss in misses)
+    return min(
+        (miss for miss in shown if miss.rows), key=lambda miss: not miss.is_refusal, default=None
+    )
 
 
 def with_remedies(

@@ -2,30 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from enum import StrEnum
 from math import inf
 from typing import NamedTuple
 
 from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import Missed, Refused
+from knowledge.briefing.choices.needed_steps import problem_key
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.net_fix import AZURE, NetFix
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint, Event
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.guidance import figure
+from knowledge.guidance import Guidance, figure, guidance
+from knowledge.reasoning.decisive import strongest_cited_record
 from knowledge.reasoning.explain.grounds import (
     Ground,
+    first_cause_against_option,
     first_cause_of_obstacle,
     first_refusal_cause_by_subject,
 )
 from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.methods.designs import chosen_method
+
+_RESTATING_THE_MISS = ("copy-lags", "too-slow", "loses-too-much", "does-not-survive")
 
 
 class Evidence(NamedTuple):
@@ -47,40 +52,157 @@ class Evidence(NamedTuple):
         row = self.rows[0]
         return bool(row.achieved and row.required and row.achieved[0] < row.required)
 
+    @property
+    def has_telling_reason(self) -> bool:
+        """Whether the reason of a missed recovery says more than its figures do."""
+        return self.rows[0].reason not in _RESTATING_THE_MISS
+
+
+class Refusal(NamedTuple):
+    """The sites or workloads, by their ``kind``, to which something is refused on one ground."""
+
+    blueprint: Blueprint
+    ground: Ground
+    kind: str
+    names: list[str]
+
 
 class Barrier(StrEnum):
-    """Why the plan relaxes a target."""
+    """What keeps a target out of reach."""
 
+    GUEST_CLUSTER = "guest-cluster"
     DISTANCE = "distance"
     FAILOVER_TIME = "failover-time"
     SQL_IN_AZURE = "sql-in-azure"
     NO_METHOD = "no-method"
 
 
-RECORD_OF_BARRIER = {
+_RECORD_OF_BARRIER = {
     Barrier.DISTANCE: "replicated-storage-loses-nothing-nearby",
     Barrier.SQL_IN_AZURE: "sql-availability-replica-in-azure",
 }
 
 
-def evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
-    """Return the rows on the first requirement of a fault. An earlier step may have raised them."""
+@dataclass(frozen=True)
+class Problem:
+    """What goes wrong in ``raised_in`` without one change, the cause itself first."""
+
+    raised_in: Advice
+    symptoms: tuple[Evidence | Refusal, ...]
+    barriers: dict[Barrier, Guidance | None]
+    is_new_shortage: bool
+    """Whether there is enough today, and other changes add the load."""
+
+
+def problem_of(
+    advice: Advice, causes: Sequence[Refused | Missed], *, today: Advice, fix: Choice | None = None
+) -> Problem:
+    """Return the problem of some causes, with the figures of ``today`` where that has them too."""
+    symptoms = _without_repetitions([each for cause in causes for each in _symptoms(advice, cause)])
+    first = symptoms[0] if symptoms else None
+    rows = [row for cause in causes for row in cause.rows]
+    return Problem(
+        raised_in=advice,
+        symptoms=tuple(
+            _as_of_today(symptom, today) if isinstance(symptom, Evidence) else symptom
+            for symptom in symptoms
+        ),
+        barriers=_barriers_of(NetFix(advice, fix), rows) if fix else {},
+        is_new_shortage=isinstance(first, Evidence) and _has_room_today(first.rows[0], today),
+    )
+
+
+def _symptoms(advice: Advice, cause: Refused | Missed) -> Iterator[Evidence | Refusal]:
+    evidence = _evidence_for(advice, cause)
+    refusals = [*_refusals(advice, cause)] if isinstance(cause, Refused) else []
+    # A method that merely falls short is not at fault: the figures say what is missing.
+    falls_short = all(refusal.ground.is_shortfall for refusal in refusals)
+    is_missed = isinstance(cause, Missed) or cause.is_for_missed_target or falls_short
+    yield from [evidence] if is_missed and evidence.rows else refusals
+
+
+def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidence | Refusal]:
+    """Join the rows of one kind of miss. What only follows from another symptom is left out."""
+    missing = {row.workload for each in symptoms if isinstance(each, Evidence) for row in each.rows}
+    refusals = [
+        refusal
+        for refusal in symptoms
+        if isinstance(refusal, Refusal)
+        if not (refusal.ground.is_shortfall and missing.issuperset(refusal.names))
+    ]
+    refused = {name for refusal in refusals for name in refusal.names}
+    shown = [evidence for evidence in symptoms if isinstance(evidence, Evidence)]
+    has_figures = any(_is_lack_of_size(evidence.rows[0]) for evidence in shown)
+    alike = group_by_key(
+        (_kind_of_miss(evidence.rows[0]), evidence)
+        for evidence in shown
+        if not (has_figures and evidence.rows[0].workload and is_shortage(evidence.rows[0]))
+        if not all(_follows_refusal(evidence.blueprint, row, refused) for row in evidence.rows)
+    )
+    joined = (
+        Evidence(group[0].blueprint, [row for evidence in group for row in evidence.rows])
+        for group in alike.values()
+    )
+    return [*refusals, *joined]
+
+
+def _kind_of_miss(row: Row) -> tuple[object, ...]:
+    place = () if row.workload else (row.cluster, row.link)
+    return row.event, row.lost_sites, row.measure in TIMES or row.measure, row.reason, *place
+
+
+def _follows_refusal(blueprint: Blueprint, row: Row, refused: set[str]) -> bool:
+    return bool(row.workload) and not refused.isdisjoint(
+        (row.workload, blueprint.workloads[row.workload].site)
+    )
+
+
+def _evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
+    """Return the rows on the first requirement of a fault."""
+    blueprint = blueprint_of(advice)
     named = fault.named if isinstance(fault, Missed) else ()
-    rows = [row for own in named if not own.cured_along for row in own.rows]
-    rows = rows or fault.rows_to_cure or fault.rows
-    for blueprint in map(blueprint_of, (advice, fault.raised_in or advice)):
-        known = [
-            row
-            for row in rows
-            if not row.workload or row.workload in blueprint.workloads
-            if not row.cluster or row.cluster in blueprint.clusters
-        ]
-        if known:
-            first = known[0]
-            measures = TIMES if first.measure in TIMES else (first.measure,)
-            alike = [row for row in known if row.event is first.event and row.measure in measures]
-            return Evidence(blueprint, alike)
-    return Evidence(blueprint_of(advice), [])
+    rows = [row for remedy in named if not remedy.cured_along for row in remedy.rows]
+    known = [
+        row
+        for row in rows or fault.rows_to_cure or fault.rows
+        if not row.workload or row.workload in blueprint.workloads
+        if not row.cluster or row.cluster in blueprint.clusters
+    ]
+    if not known:
+        return Evidence(blueprint, [])
+    first = known[0]
+    measures = TIMES if first.measure in TIMES else (first.measure,)
+    alike = [row for row in known if row.event is first.event and row.measure in measures]
+    return Evidence(blueprint, alike)
+
+
+def _as_of_today(evidence: Evidence, today: Advice) -> Evidence:
+    """Return today's rows if they miss the same for the same reason."""
+    rows = _missed_rows_by_fault(today)
+    keys = [_fault_key(row) for row in evidence.rows]
+    if not all(key in rows for key in keys):
+        return evidence
+    return Evidence(blueprint_of(today), [row for key in dict.fromkeys(keys) for row in rows[key]])
+
+
+def _missed_rows_by_fault(advice: Advice) -> dict[tuple[object, ...], list[Row]]:
+    missed = (row for row in assessment_of(advice).rows if not row.status.is_met)
+    return advice.once(
+        "missed rows by fault", lambda: group_by_key((_fault_key(row), row) for row in missed)
+    )
+
+
+def _fault_key(row: Row) -> tuple[object, ...]:
+    reason = _is_lack_of_size(row) or row.reason
+    return problem_key(row), row.lost_sites, row.further_hosts_down, reason
+
+
+def _is_lack_of_size(row: Row) -> bool:
+    return not row.workload and is_shortage(row)
+
+
+def _has_room_today(row: Row, today: Advice) -> bool:
+    return _is_lack_of_size(row) and _fault_key(row) not in _missed_rows_by_fault(today)
 
 
 def time_beyond_target(row: Row) -> float:
@@ -89,49 +211,43 @@ def time_beyond_target(row: Row) -> float:
     return worst if row.required is not None and row.required < worst < inf else 0
 
 
-def grounds_of(advice: Advice, refusal: Refused) -> list[tuple[Ground, list[str]]]:
-    """Return the subjects of a refusal by their first cause, and by each critical finding."""
+def _refusals(advice: Advice, refusal: Refused) -> Iterator[Refusal]:
+    """Yield the subjects of a refusal by their first cause, and by each critical finding."""
     kind = "site" if refusal.sites else "workload"
-    grounds = {
-        name: ground
-        for state in (advice, refusal.raised_in or advice)
-        for (name, _), ground in first_refusal_cause_by_subject(state, kind).items()
-    }
+    causes = first_refusal_cause_by_subject(advice, kind)
+    grounds = {name: ground for (name, _), ground in causes.items()}
     pairs = [(grounds[name], name) for name in refusal.names if name in grounds]
-    state = refusal.raised_in or advice
-    findings = (
-        own for own in obstacles_to_design(state) if refusal.is_about(own) and not own.decision
+    pairs += (
+        (first_cause_of_obstacle(advice, obstacle), obstacle.name)
+        for obstacle in obstacles_to_design(advice)
+        if refusal.is_about(obstacle) and not obstacle.decision
     )
-    pairs += ((first_cause_of_obstacle(state, own), own.name) for own in findings)
     # One rule refuses a method to many products, each for the reason in its own record.
     alike = group_by_key(
         ((ground, ground.reason and ground.reason.guidance), name)
         for ground, name in dict.fromkeys(pairs)
     )
-    return [(ground, names) for (ground, _), names in alike.items()]
+    for (ground, _), names in alike.items():
+        yield Refusal(blueprint_of(advice), ground, kind, names)
 
 
-def shortages_settled_by(advice: Advice, fault: Refused | Missed) -> Iterator[Evidence]:
-    """Yield the other shortages that the fix of a fault ends, which get no row of their own."""
-    along = {row for own in (fault, *fault.settles) for row in own.rows} - {*fault.rows_to_cure}
-    for cause in causes_of(advice) if along else ():
-        rows = cause.rows_to_cure
-        if rows and not rows[0].workload and is_shortage(rows[0]) and along.issuperset(rows):
-            yield evidence_for(advice, cause)
-
-
-def arises_after_earlier_steps(advice: Advice, evidence: Evidence) -> bool:
-    """Tell whether the rows of a cause are not those of the design as it stands."""
-    return bool(evidence.rows) and evidence.rows[0] not in assessment_of(advice).rows
-
-
-def barriers_of(advice: Advice, fault: Refused | Missed) -> list[Barrier]:
-    """Return why the recommended fix is a concession; nothing if it is none."""
-    if not (fault.has_recommended_fix and fault.best_fix.is_concession):
-        return []
-    net = NetFix(advice, fault.best_fix)
-    found = {own for row in fault.rows for own in _barriers_of_row(net, row)}
-    return [own for own in Barrier if own in found] or [Barrier.NO_METHOD]
+def _barriers_of(net: NetFix, rows: Sequence[Row]) -> dict[Barrier, Guidance | None]:
+    """Return why a fix is a concession, or gives up a guest cluster, each with its record."""
+    if net.fix.is_concession:
+        found = {barrier for row in rows for barrier in _barriers_of_row(net, row)}
+        return {
+            barrier: guidance().get(_RECORD_OF_BARRIER.get(barrier, ""))
+            for barrier in Barrier
+            if barrier in (found or {Barrier.NO_METHOD})
+        }
+    for name in (row.workload for row in rows if row.event is Event.SITE):
+        if name in net.dropped_guest_clusters and (
+            chosen_method(net.new.workloads[name], Event.SITE) == HYPER_V_REPLICA
+        ):
+            ground = first_cause_against_option(net.before, name, "second_copy", HYPER_V_REPLICA)
+            if ground.reason:
+                return {Barrier.GUEST_CLUSTER: strongest_cited_record(ground.reason)}
+    return {}
 
 
 def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:

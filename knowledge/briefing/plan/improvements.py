@@ -45,8 +45,22 @@ def improvements_after(start: Advice, trades: Mapping[str, Trade]) -> tuple[Impr
         after = advice_after_choice(before, choice)
         if problems_of(after) - problems_of(before) or rows_made_worse(before, after):
             continue
-        difference = difference_between(stated_design(before), stated_design(after))
-        tried = TriedFix(before=before, after=after, difference=difference, settled=frozenset())
-        found.append(Improvement(decision_id, trade, replace(choice, tried=tried)))
+        found.append(Improvement(decision_id, trade, _as_tried(choice, before, after)))
         before = after
     return tuple(found)
+
+
+def improvement_between(
+    before: Advice, after: Advice, *, decision_id: str, decided: Trade
+) -> Improvement | None:
+    """Return an improvement that was taken; None if the design ``before`` it has no such choice."""
+    trade = build_trade(before, decided.topic, sites=decided.sites, workloads=decided.workloads)
+    choice = next((choice for choice in trade.alternatives if choice.id == decided.current), None)
+    taken = choice and replace(choice, changes=decided.choices[0].changes or choice.changes)
+    return taken and Improvement(decision_id, trade, _as_tried(taken, before, after))
+
+
+def _as_tried(choice: Choice, before: Advice, after: Advice) -> Choice:
+    difference = difference_between(stated_design(before), stated_design(after))
+    tried = TriedFix(before=before, after=after, difference=difference, settled=frozenset())
+    return replace(choice, tried=tried)

@@ -73,6 +73,17 @@ def _with_sizes_for_final_load(advice: Advice, fixes: Fixes, after: Advice) -> F
     return fixes
 
 
+def with_smaller_sizes(fix: Choice) -> Choice | None:
+    """Return a fix with the sizes that its shortages need; None unless those are lower and do."""
+    before, whole = fix.trial.before, fix.trial.after
+    rows = [row for remedy in fix.remedies for row in remedy.rows if is_shortage(row)]
+    smaller = _with_sizes(fix, dict(_sizes_needed(before, rows, fix))) if rows else fix
+    after = None if smaller is fix else advice_after_fixes(before, [smaller])
+    if not (after and is_as_good(before, after, whole)):
+        return None
+    return replace(smaller, tried=replace(smaller.trial, after=after))
+
+
 def _shortages_with_less_load(fix: Choice, after: Advice) -> Iterator[Row]:
     final = {row.key: row.required for row in assessment_of(after).rows}
     mended = {
@@ -144,10 +155,13 @@ def _trial_if_as_good(
     if was == now and _fails_on_same_proposals(advice, fixes, whole):
         return None
     trial = advice_after_fixes(advice, fixes.values())
-    if trial is None or not problems_of(trial) <= problems_of(whole):
-        return None
+    return trial if trial and is_as_good(advice, trial, whole) else None
+
+
+def is_as_good(advice: Advice, trial: Advice, whole: Advice) -> bool:
+    """Tell whether a design with fewer changes does all that the ``whole`` plan does."""
     results = assessment_of(whole), assessment_of(trial)
-    is_worse = (
+    return problems_of(trial) <= problems_of(whole) and not (
         flaws_of(trial) > flaws_of(whole)
         or drops_a_requirement(*results)
         or sites_narrowed_to_building_loss(*results)
@@ -156,7 +170,6 @@ def _trial_if_as_good(
         or loses_only_controller(assessment_of(advice).blueprint, results[1].blueprint)
         or orders_less(whole, trial)
     )
-    return None if is_worse else trial
 
 
 def with_one_figure_for_each_part(fixes: Fixes) -> Fixes:
@@ -202,6 +215,8 @@ def _with_values(fix: Choice, values: Mapping[Point, Value | None]) -> Choice:
             cure = replace(cure, changes=edited(cure.changes), method=method)
             if cure.changes or cure.method or cure.one_cluster:
                 remedies.append(replace(remedy, cure=cure))
+        elif any(values.values()):
+            remedies.append(remedy)
     changes = (
         (at, values.get(at, old)) for at, old in fix.changes if values.get(at, "") is not None
     )

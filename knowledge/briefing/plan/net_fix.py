@@ -10,22 +10,39 @@ from typing import NamedTuple
 from facts.question_bank import NO_LIMIT
 from knowledge.advice import Advice, Noted
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.outcomes import items_beyond
+from knowledge.briefing.changes.workloads import records_against_upgrade_in_place
 from knowledge.briefing.decision_kinds import Choice
-from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.assessment.ordering.item import Item
-from knowledge.estate.blueprint.model import Cluster, Event, Workload
+from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event, Role, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.comparison.protection import Loss, lost_protection, method_key
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import is_recovery_target
-from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
+from knowledge.search.methods.designs import (
+    BACKUP_RESTORE,
+    HOST_CLUSTER,
+    chosen_method,
+    is_guest_level_method,
+)
 
 AZURE = "azure-site-recovery"
-_TWO_LAYERS = "combined-clustering"
+_TWO_LAYERS, _GUEST_CLUSTER = "combined-clustering", "guest-cluster"
 _EVENT_OF_WISH = {"wishes.guest_layer": Event.HOST, "wishes.second_copy": Event.SITE}
+_METHOD_OF_SITE_ANSWER = {"offsite.azure": AZURE, "offsite.backup": BACKUP_RESTORE}
+_EITHER = (Event.HOST, Event.SITE)
+_EVENTS_OF_METHOD_ANSWER = {
+    "deployment": _EITHER,
+    "instances": (Event.HOST,),
+    "wishes.guest_layer": (Event.HOST,),
+    "wishes.host_layer": (Event.HOST,),
+    "wishes.second_copy": _EITHER,
+    "second_copy.site": (Event.SITE,),
+    "second_copy.other_host": (Event.HOST,),
+    "second_copy.interval": _EITHER,
+    "wishes.replica_interval": _EITHER,
+}
+"""The answers that the name of a new method against an event already tells."""
 
 
 class NewFigure(NamedTuple):
@@ -56,22 +73,39 @@ class NetFix:
             (point, value)
             for point, value in self._changed.items()
             if value is not None and point not in presumed and not self._selects_method(point)
+            if is_recovery_target(point) or not self.joined_sites
         ]
 
+    @cached_property
+    def joined_sites(self) -> tuple[str, ...]:
+        """The two sites that become the buildings of one, or none."""
+        gone = [site for site in self.old.sites if site not in self.new.sites]
+        stretched = (
+            [
+                cluster.site
+                for cluster in self.new.clusters.values()
+                if cluster.stretched
+                and not any(was.stretched for was in self.old.clusters_at(cluster.site))
+            ]
+            if gone
+            else []
+        )
+        return (stretched[0], gone[0]) if stretched else ()
+
     def _selects_method(self, point: Point) -> bool:
-        if point.question == "offsite.azure":
+        if method := _METHOD_OF_SITE_ANSWER.get(point.question):
             return any(
-                (own.site, chosen_method(own, event)) == (point.label, AZURE)
-                for event, own in self.methods
+                (workload.site, chosen_method(workload, event)) == (point.label, method)
+                for event, workload in self.methods
             )
         if point.question in ("second_copy.site", "wishes.second_copy") and (
             self._changed.get(replace(point, question="survive.site")) == "no"
         ):
             return True
-        events = {event for event, own in self.methods if own.name == point.label}
-        if point.question == "deployment":
-            return Event.HOST in events
-        return _EVENT_OF_WISH.get(point.question) in events
+        if point.entity != "workload":
+            return False
+        events = {event for event, workload in self.methods if workload.name == point.label}
+        return not events.isdisjoint(_EVENTS_OF_METHOD_ANSWER.get(point.question, ()))
 
     @cached_property
     def figures(self) -> list[NewFigure]:
@@ -130,8 +164,30 @@ class NetFix:
                 first = blueprint_of(self._first).workloads.get(name)
                 is_other &= chosen_method(last, event) == method
                 is_other &= not first or method_key(first, event) != method_key(last, event)
-                if method and ((event, name) in asked or (is_other and not is_implied)):
+                if (
+                    method
+                    and not self._was_refused(event, now)
+                    and ((event, name) in asked or (is_other and not is_implied))
+                ):
                     yield event, now
+
+    def _was_refused(self, event: Event, workload: Workload) -> bool:
+        """Tell whether the method was asked for all along, and the fix only makes it possible."""
+        method = chosen_method(workload, event)
+        return any(
+            (obstacle.name, obstacle.option) == (workload.name, method)
+            for obstacle in self.old.obstacles
+        )
+
+    @cached_property
+    def dropped_guest_clusters(self) -> list[str]:
+        """The systems that give up their guest cluster, and then run as one VM."""
+        return [
+            name
+            for name, now in self.new.workloads.items()
+            if name in self.old.workloads and self.old.workloads[name].guest_layer == _GUEST_CLUSTER
+            if now.guest_layer == "nothing" and len(now.machines_in_roles(Role.MEMBER)) == 1
+        ]
 
     @property
     def narrowed_sites(self) -> list[str]:
@@ -140,9 +196,14 @@ class NetFix:
         return sorted({*self.fix.narrowed_sites, *of_cures})
 
     @property
-    def upgrades_guests(self) -> bool:
-        """Whether some VMs get another guest OS or product release."""
-        return any(at.question in ("guest_system", "product_release") for at, _ in self.answers)
+    def records_against_upgrade_in_place(self) -> list[str]:
+        """For each system that gets another release, why that takes new VMs, or else ""."""
+        changes = (
+            (AnswerKey(*point.key), answer_at(self.before, point).value)
+            for point, _ in self.answers
+            if point.entity == "workload" and point.label in self.old.workloads
+        )
+        return records_against_upgrade_in_place(self.new, changes)
 
     @property
     def sites_to_upgrade_first(self) -> list[str]:
@@ -161,6 +222,17 @@ class NetFix:
         """The sites on whose assumed daily change the fix rests."""
         rows = (row for remedy in self.fix.remedies for row in remedy.rows)
         return sorted({row.assumed_change_at for row in rows if row.assumed_change_at})
+
+    @property
+    def speeds_without_reserve(self) -> list[int]:
+        """The new speeds of those links that then have hardly any bandwidth to spare."""
+        changed = {point.key for point in self._changed} if self.fix.tried else ()
+        return [
+            int(change.value)
+            for key, change in self.new.planned.items()
+            if (key.entity, key.name, key.question) in changed
+            if gives_link_barely_enough_speed(briefing_of(self.after), change)
+        ]
 
     @property
     def new_warnings(self) -> list[Noted]:
@@ -185,16 +257,6 @@ class NetFix:
         lasting = lost_protection(self._first, self._final) if own else ()
         keys = {(loss.was.name, loss.event) for loss in lasting}
         return [loss for loss in own if (loss.was.name, loss.event) in keys]
-
-    @property
-    def added_items(self) -> list[Item]:
-        """What the fix adds to the order and the final design still has, unless it only resizes."""
-        if len(self.figures) == len(self.answers) and not (self.methods or self.platforms):
-            return []
-        before, after, final = (
-            assessment_of(own).order_items for own in (self.before, self.after, self._final)
-        )
-        return [*items_beyond([*items_beyond(after, before)], [*items_beyond(after, final)])]
 
     @property
     def outage_without_guest_clusters(self) -> float | None:

@@ -198,6 +198,11 @@ class Row:
         return self.reason == Cause.NO_ROOM_WITH_VENDOR
 
     @property
+    def is_short_of_total_disk_space(self) -> bool:
+        """Whether the volumes are too small for the disks, or for the disks with their reserve."""
+        return self.reason in ("disk-short", "disk-without-reserve")
+
+    @property
     def is_refusal(self) -> bool:
         """Whether the rules refuse something that the design states."""
         return self.reason == Cause.REFUSED

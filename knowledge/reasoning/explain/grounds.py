@@ -40,6 +40,12 @@ class Ground:
     reasons: Mapping[str, Reason] = field(default_factory=dict, compare=False, repr=False)
     """The reasons of the finding, with which its text is filled."""
 
+    @property
+    def is_shortfall(self) -> bool:
+        """Whether the option could be built, and only falls short of a requirement."""
+        is_objection = self.reason and self.option and "level" in self.reason.slots
+        return bool(is_objection and self.reason and self.reason.is_shortfall)
+
 
 def first_refusal_cause_by_subject(advice: Advice, subject: str) -> dict[tuple[str, str], Ground]:
     """Return the first cause for each refused ``site`` or ``workload``, by its name and cluster."""

@@ -28,7 +28,9 @@ def refusal_sentence(ground: Ground, whom: str, language: str) -> str:
     kind = "option" if ground.option else "none"
     if ground.option and DECISIONS[ground.topic].is_wish_a_network_plan:
         kind = "setting"
-    keys = (f"{ground.topic}.{ground.option or 'none'}", kind)
+    keys = [f"{ground.topic}.{ground.option or 'none'}", kind]
+    if ground.is_shortfall and kind == "option" and ground.topic == "second_copy":
+        keys = ["shortfall"]
     return first_existing_phrase(
         (f"refusals.lead.{key}" for key in keys),
         language,

@@ -82,11 +82,20 @@ def headline_and_refused_wishes(briefing: Briefing, language: str) -> tuple[str,
     is_denied = bool(briefing.assessment.denied_conditions)
     remarks = remarks[:1] if is_denied else []
     is_first_in_headline = not is_denied and briefing.overall_status is Standing.NOT_MET
-    for miss in briefing.misses[is_first_in_headline:]:
-        ground = miss.rows[0].ground
-        if ground and ground.option and miss.workloads and not ground.finding:
-            remarks.append(next(_sentences_on_miss(miss, briefing.blueprint, language)))
-    return headline, remarks
+    misses = briefing.misses[is_first_in_headline:]
+    return headline, [*remarks, *refused_wish_sentences(briefing, misses, language)]
+
+
+def refused_wish_sentences(
+    briefing: Briefing, misses: Iterable[Miss], language: str
+) -> list[SourcedText]:
+    """Return what systems cannot have, such as a guest cluster, as far as some misses say so."""
+    return [
+        next(_sentences_on_miss(miss, briefing.blueprint, language))
+        for miss in misses
+        if (ground := miss.rows[0].ground) and ground.option and not ground.finding
+        if miss.workloads
+    ]
 
 
 def design_status_text(briefing: Briefing, language: str) -> str:
@@ -155,7 +164,12 @@ def verdict_conditions_text(
 def _sentences_on_miss(miss: Miss, blueprint: Blueprint, language: str) -> Iterator[SourcedText]:
     row = miss.rows[0]
     if row.ground:
-        whom = subject_names_of_rows(miss.rows, blueprint, language, start=not row.ground.finding)
+        whom = subject_names_of_rows(
+            miss.rows,
+            blueprint,
+            language,
+            start=not (row.ground.finding or row.ground.is_shortfall),
+        )
         yield SourcedText(refusal_sentence(row.ground, whom, language))
         yield from refusal_reason_sentences(row.ground, language)
         return

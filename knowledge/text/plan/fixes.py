@@ -7,14 +7,16 @@ from dataclasses import dataclass
 from math import inf
 
 from facts.answer_text import format_duration_for_file
+from facts.answers import GIVEN
 from facts.files import disk_space
 from facts.hosts.memory import MEMORY_QUESTIONS
+from facts.releases import WINDOWS_SERVER
 from knowledge.briefing.change_preview import group_protection_losses
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.net_fix import NetFix, NewFigure
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.machines import ROLE_WISH
-from knowledge.search.changes import Change, Point
+from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import (
     first_existing_phrase,
@@ -28,11 +30,11 @@ from knowledge.text.estate.lost_protection import (
     protection_method_label,
 )
 from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
-from knowledge.text.estate.one_cluster import (
-    join_sites_instruction,
-    join_sites_prerequisites_sentence,
-)
+from knowledge.text.estate.one_cluster import join_sites_prerequisites_sentence
+from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.explanation import answer_text, duration_text, noted_name
+from knowledge.text.plan.releases import product_with_release_name, release_number, upgrade_caveats
+from knowledge.text.releases import windows_release_name
 from knowledge.text.sentences import (
     capitalise_first_letter,
     join_phrases_for_table_cell,
@@ -40,6 +42,7 @@ from knowledge.text.sentences import (
 )
 
 _OF_CAPACITY = (*MEMORY_QUESTIONS, "volume_gb", "s2d.drives", "s2d.drive_gb", "replica_mbps")
+_RELEASES = ("host_release", "guest_system", "product_release")
 
 
 @dataclass(frozen=True)
@@ -51,8 +54,14 @@ class FixWriter:
 
     def label(self, *, with_risks: bool) -> str:
         """Return the whole fix, beginning with the facts that it presumes."""
-        parts = [*self.concessions(), *self.actions(), *self.caveats(with_risks=with_risks)]
+        caveats = (caveat.text for caveat in self.caveats())
+        parts = [*self.concessions(), *self.actions(), *self._prerequisites(), *caveats]
+        parts += (*self._discouraged_sentences(), self._risks_sentence() if with_risks else "")
         text = join_sentences(parts, self.language) or phrase("trades.changed", self.language)
+        return self.with_presumed_facts(text)
+
+    def with_presumed_facts(self, text: str) -> str:
+        """Return the words for the fix after the facts that it presumes, if it presumes any."""
         alike = group_by_key(((at.question, value), at) for at, value in self.net.fix.presumes)
         facts = [
             first_existing_phrase(
@@ -104,40 +113,86 @@ class FixWriter:
 
     def _work(self, sizes: Iterable[NewFigure]) -> Iterator[str]:
         net, language = self.net, self.language
-        joins = [cure.one_cluster for cure in net.fix.cures if cure.one_cluster]
-        for join in joins:
-            yield self._sentence(join_sites_instruction(join, language))
-            yield join_sites_prerequisites_sentence(join, language)
+        if net.joined_sites:
+            first, second = net.joined_sites
+            is_campus = any(cluster.is_campus_cluster for cluster in net.new.clusters_at(first))
+            key = "one-campus" if is_campus else "one-stretched-cluster"
+            yield self._sentence(
+                phrase(f"proposals.join.{key}", language, first=first, second=second)
+            )
+            return
         if net.new.sites.keys() - net.old.sites.keys():
             yield self._say("new-site")
         yield from self._size_sentences(sizes)
+        yield from self._release_sentences()
         yield from self._instructions(
-            own for own in self._other_answers() if not _is_requirement(own)
+            change for change in self._other_answers() if not _is_requirement(change)
         )
-        if not joins:
-            yield from dict.fromkeys(self._platform_sentences())
-            yield from self._method_sentences()
+        yield from dict.fromkeys(self._platform_sentences())
+        yield from self._method_sentences()
 
-    def caveats(self, *, with_risks: bool) -> Iterator[str]:
-        """Yield what to check first, what we discourage, and what gets worse."""
+    def _prerequisites(self) -> Iterator[str]:
+        joins = (cure.one_cluster for cure in self.net.fix.cures if cure.one_cluster)
+        return (join_sites_prerequisites_sentence(join, self.language) for join in joins)
+
+    def caveats(self) -> Iterator[SourcedText]:
+        """Yield what has to stay beside the change: what to do first, to add, and what is lost."""
         net, language = self.net, self.language
         if sites := net.sites_to_measure:
-            yield self._say("measure-first", sites=join_names_with_and(sites, language))
+            yield SourcedText(
+                self._say("measure-first", sites=join_names_with_and(sites, language))
+            )
+        for mbps in net.speeds_without_reserve:
+            yield SourcedText(phrase("planned.no-spare", language, mbps=f"{mbps:,}"))
         if sites := net.sites_to_upgrade_first:
-            yield self._say("upgrade-first", sites=join_names_with_and(sites, language))
-        if net.upgrades_guests:
-            yield self._say("upgrade-work")
-        methods = {(own.product, chosen_method(own, event)) for event, own in net.methods}
+            yield SourcedText(
+                self._say("upgrade-first", sites=join_names_with_and(sites, language))
+            )
+        yield from upgrade_caveats(net.records_against_upgrade_in_place, language)
+        methods = {
+            (workload.product, chosen_method(workload, event)) for event, workload in net.methods
+        }
         if ("other", "guest-cluster") in methods:
-            yield phrase("methods.cure.vendor", language)
+            yield SourcedText(phrase("methods.cure.vendor", language))
         if net.added_guest_clusters:
-            yield self._say("two-layers")
-            if (outage := net.outage_without_guest_clusters) and outage != inf:
-                yield self._say("two-layers.rto", time=duration_text(int(outage), language))
-        yield from self._loss_sentences()
-        if with_risks and (risks := [noted_name(own, language) for own in net.new_warnings]):
-            what = join_phrases_for_table_cell(risks, language)
-            yield phrase("deciding.effect.brings", language, what=what)
+            yield SourcedText(self._say("two-layers"))
+        yield from map(SourcedText, self._loss_sentences())
+
+    def _discouraged_sentences(self) -> Iterator[str]:
+        net = self.net
+        outage = net.outage_without_guest_clusters if net.added_guest_clusters else None
+        if outage and outage != inf:
+            yield self._say("two-layers.rto", time=duration_text(int(outage), self.language))
+
+    def _risks_sentence(self) -> str:
+        risks = [noted_name(noted, self.language) for noted in self.net.new_warnings]
+        what = join_phrases_for_table_cell(risks, self.language)
+        return what and phrase("deciding.effect.brings", self.language, what=what)
+
+    def _new_releases(self) -> Iterator[tuple[Point, str]]:
+        """Yield each answer that replaces a known release, with both releases in words."""
+        net, language = self.net, self.language
+        for point, now in net.answers:
+            owners = net.old.workloads if point.entity == "workload" else net.old.sites
+            if point.question not in _RELEASES or point.label not in owners:
+                continue
+            was = answer_at(net.before, point)
+            if point.question == "product_release" and was.status == GIVEN:
+                old, new = (
+                    product_with_release_name(blueprint, point.label, language)
+                    for blueprint in (net.old, net.new)
+                )
+                yield point, f"{old} → {new}"
+            elif point.question != "product_release" and {was.value, now} <= {*WINDOWS_SERVER}:
+                old = windows_release_name(str(was.value), language)
+                yield point, f"{old} → {release_number(str(now))}"
+
+    def _release_sentences(self) -> Iterator[str]:
+        alike = group_by_key(
+            ((point.question, text), point) for point, text in self._new_releases()
+        )
+        for (question, change), points in alike.items():
+            yield self._say(f"release.{question}", who=self._owners(points), change=change)
 
     def _loss_sentences(self) -> Iterator[str]:
         net, language = self.net, self.language
@@ -177,7 +232,8 @@ class FixWriter:
 
     def _other_answers(self) -> list[Change]:
         told = {own.point for own in (*self._sizes(), *self.net.targets)}
-        return [own for own in self.net.answers if own[0] not in told]
+        told.update(point for point, _ in self._new_releases())
+        return [change for change in self.net.answers if change[0] not in told]
 
     def _instructions(self, answers: Iterable[Change]) -> Iterator[str]:
         changes, new = [*answers], self.net.new
@@ -239,6 +295,13 @@ class FixWriter:
     def _method_sentences(self) -> Iterator[str]:
         net = self.net
         told = {(Event.SITE, at.point.label) for at in net.targets if self._method_for_target(at)}
+        if single := [
+            name
+            for name in net.dropped_guest_clusters
+            if net.new.clusters[net.new.workloads[name].cluster].clustered
+        ]:
+            told.update((Event.HOST, name) for name in single)
+            yield self._say("single-vm", who=self._systems(single))
         alike = group_by_key(
             ((event, self._method_name(event, own), self._recovery_site(event, own)), own.name)
             for event, own in net.methods

@@ -47,7 +47,7 @@ class ImprovementWriter:
         """Yield the changes, and where their ports come from if the ports are counted."""
         if self.trade.topic == AGEING_HOSTS:
             fix = FixWriter(NetFix(self.choice.trial.before, self.choice), self.language)
-            yield from (*fix.actions(), *fix.caveats(with_risks=False))
+            yield from (*fix.actions(), *(caveat.text for caveat in fix.caveats()))
             return
         parts = dict(self._parts())
         for part, sites in parts.items():

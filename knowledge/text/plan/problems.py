@@ -1,28 +1,20 @@
-"""The title of a fault, and its cause with the figures. Nothing is escaped."""
+"""The problem of a finding in plain sentences, and as a short title. Nothing is escaped."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from functools import partial
 
-from knowledge.advice import Advice
-from knowledge.briefing.decision_kinds import Missed, Refused
+from facts.design import Design
+from facts.files.disk_space import terabytes_if_round_figure
+from facts.releases import WINDOWS_SERVER
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import round_up_duration
-from knowledge.briefing.plan.diagnosis import (
-    RECORD_OF_BARRIER,
-    Evidence,
-    arises_after_earlier_steps,
-    barriers_of,
-    evidence_for,
-    grounds_of,
-    shortages_settled_by,
-    time_beyond_target,
-)
+from knowledge.briefing.plan.diagnosis import Evidence, Problem, Refusal, time_beyond_target
 from knowledge.estate.assessment.model import TIMES, Measure, Row
-from knowledge.estate.blueprint.model import Event
-from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.blueprint.model import Blueprint, Event
 from knowledge.guidance import guidance
+from knowledge.tables.storage_space import GIB, TB
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.assessment import (
     measure_and_event_text,
@@ -33,81 +25,91 @@ from knowledge.text.estate.assessment import (
     subject_names_of_rows,
 )
 from knowledge.text.estate.capacity import needed_bandwidth_text
-from knowledge.text.estate.machine_sets import display_name_for_subjects
+from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
 from knowledge.text.estate.one_cluster import barred_join_sentences
 from knowledge.text.estate.refusal_grounds import (
     SourcedText,
     refusal_reason_sentences,
     refusal_sentence,
+    refused_option_or_finding_label,
 )
-from knowledge.text.estate.risks import risk_title
 from knowledge.text.explanation import duration_text
 from knowledge.text.fields import join_with_conjunction
+from knowledge.text.plan.releases import product_with_release_name, windows_releases_text
+from knowledge.text.sentences import (
+    capitalise_first_letter,
+    split_into_sentences,
+    with_thousands_separators,
+)
 
 
-def fault_title(advice: Advice, fault: Refused | Missed, language: str) -> str:
-    """Return a short title that names the cause, and not all that follows from it."""
-    blueprint, rows = evidence_for(advice, fault)
-    if isinstance(fault, Refused) or not rows:
-        key = f"trades.{fault.topic}"
-        if isinstance(fault, Refused) and fault.is_for_missed_target:
-            is_disaster = all(topic == "second_copy" for topic, _ in fault.obstacles)
-            key = "plan.title.disaster" if is_disaster else "plan.title.protection"
-        kind, names = ("site", fault.sites) if fault.sites else ("workload", fault.workloads)
-        whom = display_name_for_subjects(blueprint, names, language, kind)
-        return phrase("deciding.subject", language, what=phrase(key, language), whom=whom)
-    first, whom = rows[0], subject_names_of_rows(rows, blueprint, language)
-    if fault.fault:
-        what = risk_title(advice, fault.fault.findings, language)
-        return phrase("deciding.subject", language, what=what, whom=whom)
-    keys = (f"title.{first.reason}", f"title.{first.measure}", f"missed.{first.status}")
-    what = measure_and_event_text(first, language)
-    return first_existing_phrase(
-        (f"deciding.{key}" for key in keys), language, whom=whom, what=what
-    )
+def problem_title(problem: Problem, language: str) -> str:
+    """Return a name for the decision on a problem. It has no verdict, so it outlasts the fix."""
+    if not problem.symptoms:
+        return ""
+    first = problem.symptoms[0]
+    if isinstance(first, Refusal):
+        what = refused_option_or_finding_label(first.ground, language)
+        whom = display_name_for_subjects(first.blueprint, first.names, language, first.kind)
+    else:
+        row = first.rows[0]
+        what = first_existing_phrase([f"plan.subject.{row.reason}"], language)
+        what = what or measure_and_event_text(row, language)
+        whom = subject_names_of_rows(first.rows, first.blueprint, language)
+    return phrase("deciding.subject", language, what=capitalise_first_letter(what), whom=whom)
 
 
-def problem_sentences(
-    advice: Advice, fault: Refused | Missed, language: str
-) -> Iterator[SourcedText]:
-    """Yield what is wrong and why, and for a concession why the target is out of reach."""
-    evidence, barriers = evidence_for(advice, fault), barriers_of(advice, fault)
-    if arises_after_earlier_steps(advice, evidence):
-        yield SourcedText(phrase("plan.remains", language))
-    refusals = [
-        own for own in fault.settles if isinstance(own, Refused) and not own.is_for_missed_target
-    ]
-    if isinstance(fault, Refused) and not (fault.is_for_missed_target and evidence.rows):
-        refusals.insert(0, fault)
-    elif evidence.rows:
-        yield from _miss_sentences(evidence, language, with_reason=not barriers)
-    yield from _refusal_sentences(advice, refusals, language)
-    for shortage in shortages_settled_by(advice, fault):
-        yield from _miss_sentences(shortage, language, with_reason=False)
-    for barrier in barriers:
-        record = guidance().get(RECORD_OF_BARRIER.get(barrier, ""))
+def problem_sentences(problem: Problem, language: str) -> Iterator[SourcedText]:
+    """Yield what is wrong and why, the most telling first."""
+    for place, symptom in enumerate(problem.symptoms):
+        if isinstance(symptom, Refusal):
+            yield from _refusal_sentences(problem.raised_in.design, symptom, language)
+        else:
+            yield from _miss_sentences(symptom, language, with_reason=not problem.barriers)
+        if not place:
+            yield from _explanations(problem, language)
+
+
+def _explanations(problem: Problem, language: str) -> Iterator[SourcedText]:
+    if problem.is_new_shortage:
+        yield SourcedText(phrase("plan.new-shortage", language))
+    for barrier, record in problem.barriers.items():
         yield SourcedText(phrase(f"plan.barrier.{barrier}", language), record)
-    if barriers and evidence.rows and evidence.blueprint is blueprint_of(advice):
-        barred = barred_join_sentences(advice.design, evidence.rows[0], language, None)
+    if problem.barriers and isinstance(first := problem.symptoms[0], Evidence):
+        barred = barred_join_sentences(problem.raised_in.design, first.rows[0], language, None)
         yield from map(SourcedText, barred)
 
 
-def _refusal_sentences(
-    advice: Advice, refusals: Iterable[Refused], language: str
-) -> Iterator[SourcedText]:
-    """Yield what is refused to whom, and why. Each kind of finding is explained once."""
-    explained, blueprint = set[str](), blueprint_of(advice)
-    for refusal in refusals:
-        kind = "site" if refusal.sites else "workload"
-        for ground, names in grounds_of(advice, refusal):
-            start = bool(ground.option and not ground.finding)
-            whom = display_name_for_subjects(blueprint, names, language, kind, start=start)
-            yield SourcedText(refusal_sentence(ground, whom, language))
-            if ground.finding:
-                if ground.finding.id in explained:
-                    continue
-                explained.add(ground.finding.id)
-            yield from refusal_reason_sentences(ground, language)
+def _refusal_sentences(design: Design, refusal: Refusal, language: str) -> Iterator[SourcedText]:
+    blueprint, ground, kind, names = refusal
+    start = bool(ground.option and not ground.finding and not ground.is_shortfall)
+    whom = display_name_for_subjects(blueprint, names, language, kind, start=start)
+    reason = refusal_reason_sentences(ground, language)[0]
+    if not ground.finding:
+        yield SourcedText(refusal_sentence(ground, whom, language))
+        yield reason
+    elif plain := first_existing_phrase(
+        [f"plan.finding.{ground.finding.id}"],
+        language,
+        whom=whom,
+        release=_releases_of(design, refusal, language),
+    ):
+        yield SourcedText(plain, reason.record)
+    else:
+        first, *others = split_into_sentences(reason.text, language)
+        yield SourcedText(first, reason.record)
+        yield SourcedText(phrase("plan.affects", language, whom=whom))
+        yield from map(SourcedText, others)
+
+
+def _releases_of(design: Design, refusal: Refusal, language: str) -> str:
+    """Return what the sites' hosts run, or else the workloads' products with their releases."""
+    blueprint = refusal.blueprint
+    if refusal.kind == "site":
+        releases = (str(design.site(name).answers.get("host_release")) for name in refusal.names)
+        return windows_releases_text(releases, language)
+    names = (product_with_release_name(blueprint, name, language) for name in refusal.names)
+    return join_names_with_and(dict.fromkeys(names), language)
 
 
 def _miss_sentences(
@@ -119,18 +121,47 @@ def _miss_sentences(
     reason = status_reason_without_remarks(first, language, naming)
     if not first.status.is_known:
         reason = status_reason_with_remarks(first, language, named=False, naming=naming)
+        yield SourcedText(reason, record)
+        yield SourcedText(_affected_sentence(evidence, language))
     elif first.measure in TIMES:
         yield from map(SourcedText, dict.fromkeys(_recovery_sentences(evidence, language)))
-        if with_reason:
-            yield SourcedText(reason, record)
-        return
+        if with_reason and evidence.has_telling_reason:
+            *others, last = split_into_sentences(reason, language)
+            yield from (*map(SourcedText, others), SourcedText(last, record))
     elif shortage := _shortage_sentence(evidence, language):
         yield SourcedText(shortage, record)
         if first.lacks_memory_on_same_cpu_vendor:
             yield SourcedText(reason)
+    else:
+        for alike in group_by_key((row.values, row) for row in rows).values():
+            yield from _check_sentences(Evidence(blueprint, alike), language)
+
+
+def _check_sentences(evidence: Evidence, language: str) -> Iterator[SourcedText]:
+    """Yield a failed check, in a sentence that names its subject if the catalogue has one."""
+    blueprint, (first, *_) = evidence
+    record = next((guidance()[name] for name in record_ids_stating_reason(first)), None)
+    values = with_thousands_separators(first.values) | {
+        "whom": subject_names_of_rows(evidence.rows, blueprint, language),
+        "when": _when(first, language),
+        "release": windows_releases_text(_guest_systems(blueprint, evidence.rows), language),
+    }
+    if plain := first_existing_phrase([f"plan.check.{first.reason}"], language, **values):
+        yield SourcedText(plain, record)
         return
-    whom = subject_names_of_rows(rows, blueprint, language, start=True)
-    yield SourcedText(phrase("deciding.each", language, whom=whom, what=reason), record)
+    naming = partial(display_name_for_subjects, blueprint, language=language)
+    yield SourcedText(status_reason_without_remarks(first, language, naming), record)
+    yield SourcedText(_affected_sentence(evidence, language))
+
+
+def _guest_systems(blueprint: Blueprint, rows: list[Row]) -> Iterator[str]:
+    systems = (blueprint.workloads[row.workload].guest_system for row in rows if row.workload)
+    return (system for system in systems if system in WINDOWS_SERVER)
+
+
+def _affected_sentence(evidence: Evidence, language: str) -> str:
+    whom = subject_names_of_rows(evidence.rows, evidence.blueprint, language)
+    return phrase("plan.affects", language, whom=whom)
 
 
 def _when(row: Row, language: str) -> str:
@@ -153,13 +184,24 @@ def _shortage_sentence(evidence: Evidence, language: str) -> str:
     has, needs = f"{row.achieved[0]:,.0f}", f"{row.required:,}"
     if row.measure is Measure.BANDWIDTH:
         needs = needed_bandwidth_text(row.least_required or row.required, row.required, language)
+    elif row.is_short_of_total_disk_space:
+        has, needs = _disk_sizes(round(row.achieved[0]), int(dict(row.values)["with_reserve"]))
     elif not evidence.is_plainly_short:
         return ""
     if row.measure is Measure.RETENTION:
         has, needs = (duration_text(int(own), language) for own in (row.achieved[0], row.required))
         whom = subject_names_of_rows(evidence.rows, blueprint, language)
+    elif row.measure is Measure.DISK and not row.is_short_of_total_disk_space:
+        return ""
     values = {"when": _when(row, language), "whom": whom, "has": has, "needs": needs}
     return first_existing_phrase([f"plan.short.{row.measure}"], language, **values)
+
+
+def _disk_sizes(has_gb: int, needs_gb: int) -> tuple[str, str]:
+    """Return both in the unit in which the change names the present size."""
+    if terabytes := terabytes_if_round_figure(has_gb):
+        return f"{terabytes} TB", f"{needs_gb * GIB / TB:,.1f} TB"
+    return f"{has_gb:,} GB", f"{needs_gb:,} GB"
 
 
 def _recovery_sentences(evidence: Evidence, language: str) -> Iterator[str]:
@@ -178,7 +220,7 @@ def _recovery_sentences(evidence: Evidence, language: str) -> Iterator[str]:
             yield phrase(f"plan.miss.{key}", language, **values)
             continue
         limits = sorted({row.required or 0 for row in alike})
-        targets = [duration_text(own, language) if own else "0" for own in limits]
+        targets = [duration_text(limit, language) if limit else "0" for limit in limits]
         yield phrase(
             f"plan.miss.{kind}",
             language,

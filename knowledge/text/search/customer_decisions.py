@@ -13,6 +13,7 @@ from knowledge.briefing import decision_kinds as kinds
 from knowledge.briefing.answers.agreement import Agreement, agreement_on, is_shown_as_recommended
 from knowledge.briefing.answers.choosing import effect_of_choice
 from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.findings import problem_behind
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import advice_before_choice
@@ -52,7 +53,7 @@ from knowledge.text.estate.machine_sets import (
 )
 from knowledge.text.explanation import answer_text, duration_text
 from knowledge.text.plan.fixes import FixWriter
-from knowledge.text.plan.problems import fault_title
+from knowledge.text.plan.problems import problem_title
 from knowledge.text.search.choice_effects import consequence_entries, order_change_text
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.sentences import (
@@ -119,8 +120,14 @@ class DecisionText(NamedTuple):
 
 def customer_decision_texts(advice: Advice, language: str) -> tuple[DecisionText, ...]:
     """Return the decisions of page one in words. This assesses their choices."""
-    texts = (decision_text(advice, numbered, language) for numbered in numbered_decisions(advice))
-    return advice.once(f"decision texts {language}", lambda: tuple(texts))
+    decisions = numbered_decisions(advice)
+    return tuple(listed_decision_text(advice, numbered, language) for numbered in decisions)
+
+
+def listed_decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> DecisionText:
+    """Return one of the ``numbered_decisions`` in words, which are worked out once."""
+    key = f"decision text {numbered.id} {language}"
+    return advice.once(key, lambda: decision_text(advice, numbered, language))
 
 
 def decision_subject(advice: Advice, decision: kinds.Decision, language: str) -> str:
@@ -128,8 +135,9 @@ def decision_subject(advice: Advice, decision: kinds.Decision, language: str) ->
     words = _DecisionWriter(advice, language)
     if isinstance(decision, kinds.Unanswered):
         return _unanswered_question_text(words, decision)
-    if isinstance(decision, kinds.Refused | kinds.Missed):
-        return fault_title(advice, decision, language)
+    problem = problem_behind(advice, decision)
+    if title := problem and problem_title(problem, language):
+        return title
     subject = phrase(f"trades.{decision.topic}", language)
     if not (names := decision.sites or decision.workloads):
         return subject
@@ -344,6 +352,8 @@ def choice_instruction(
     words = _DecisionWriter(advice, language)
     if decision.is_postponed and not choice.is_current:
         return words.decision_phrase("postponed")
+    if choice.id == kinds.WITHDRAW:
+        return phrase("trades.withdraw", language)
     if isinstance(decision, kinds.Fault) and not choice.is_current and choice.id != kinds.ACCEPT:
         net = NetFix(decision.raised_in or advice, choice)
         return FixWriter(net, language).label(with_risks=not is_assessed)

@@ -1,137 +1,176 @@
-"""The plan in words: its rows, and the result after it. Nothing is escaped."""
+"""The table of findings in words. Nothing is escaped."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from functools import partial
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 
 from knowledge.advice import Advice
-from knowledge.briefing.answers.opening import (
-    decisions_of_plan,
-    improvements_of,
-    numbered_improvements,
-)
+from knowledge.briefing.answers.findings import PlanFinding, State, findings_of
 from knowledge.briefing.answers.replies import NumberedDecision
-from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.choices.outcomes import effect_between
-from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Unanswered
-from knowledge.briefing.outcomes.misses import is_memory_check_skipped
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Trade, Unanswered
 from knowledge.briefing.plan.net_fix import NetFix
-from knowledge.briefing.plan.planning import plan_of
-from knowledge.briefing.plan.result import (
-    answers_needed_by_plan,
-    conditions_besides_plan,
-    leaves_only_accepted_misses,
-)
-from knowledge.estate.blueprint.model import AnswerKey, Blueprint
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.text.catalogue import phrase
-from knowledge.text.estate.assessment import question_labels_with_subjects
-from knowledge.text.estate.machine_sets import display_name_for_subjects
-from knowledge.text.estate.order import MINOR_KINDS
 from knowledge.text.estate.refusal_grounds import SourcedText
-from knowledge.text.estate.verdict import verdict_conditions_text
 from knowledge.text.plan.fixes import FixWriter
 from knowledge.text.plan.improvements import ImprovementWriter
 from knowledge.text.plan.problems import problem_sentences
-from knowledge.text.search.choice_effects import main_additions_text, order_change_text
-from knowledge.text.search.customer_decisions import hints_text
-from knowledge.text.sentences import insert_before_final_full_stop, join_sentences
+from knowledge.text.plan.results import questions_text
+from knowledge.text.search.customer_decisions import (
+    choice_instruction,
+    decision_subject,
+    hints_text,
+)
+from knowledge.text.sentences import count_fitting_in_cell, join_sentences
 
 
-class PlanRow(NamedTuple):
-    """One cause or missing answer, and our change: ``concession`` and ``work``."""
+@dataclass(frozen=True)
+class PlanRow:
+    """One finding in sentences. Its change is the ``concessions``, ``actions`` and ``caveats``."""
 
-    numbered: NumberedDecision
-    causes: tuple[SourcedText, ...]
-    concession: str
-    work: str
+    finding: PlanFinding
     language: str
+    causes: tuple[SourcedText, ...]
+    actions: tuple[str, ...]
+    concessions: tuple[str, ...] = ()
+    caveats: tuple[SourcedText, ...] = ()
     mark: str = ""
     """What stands before a change that is not required."""
+    revision: str = ""
+    """What we now recommend instead of a change that is outdated."""
+
+    @property
+    def numbered(self) -> NumberedDecision:
+        """The decision on the finding."""
+        return self.finding.numbered
 
     @property
     def problem(self) -> str:
         """The causes as one text."""
-        return join_sentences((own.text for own in self.causes), self.language)
+        return join_sentences((cause.text for cause in self.causes), self.language)
 
     @property
     def record(self) -> Guidance | None:
         """The first record behind the problem."""
-        return next((own.record for own in self.causes if own.record), None)
+        return next((cause.record for cause in self.causes if cause.record), None)
+
+    @property
+    def concession(self) -> str:
+        """The requirements that the change lowers."""
+        return join_sentences(self.concessions, self.language)
+
+    @property
+    def work(self) -> str:
+        """What is bought, built or set, with its caveats."""
+        caveats = (caveat.text for caveat in self.caveats)
+        return join_sentences([*self.actions, *caveats], self.language)
 
     @property
     def change(self) -> str:
         """The whole change as one text."""
         return join_sentences([self.concession, self.work], self.language)
 
+    def shortened(self, pointer: str) -> PlanRow:
+        """Return the row with the sentences that fit its cells; ``pointer`` leads to the rest.
 
-def plan_rows(advice: Advice, language: str) -> tuple[PlanRow, ...]:
-    """Return a row for each cause in the order of the work, then for each missing answer."""
-    rows = (_row(advice, numbered, language) for numbered in decisions_of_plan(advice))
-    return advice.once(f"plan rows {language}", lambda: tuple(rows))
+        Caveats are the last to go.
+        """
+        causes = self.causes[: count_fitting_in_cell(_with_footnotes(self.causes), self.language)]
+        told = [self.mark, *self.concessions, *self.actions]
+        caveats = _with_footnotes(self.caveats)
+        if count_fitting_in_cell([*told, *caveats], self.language) == len(told) + len(caveats):
+            return replace(self, causes=causes)
+        first, *others = told[1:] or [""]
+        count = count_fitting_in_cell(
+            [self.mark + first, pointer, *caveats, *others], self.language
+        )
+        kept = [first, *others[: max(0, count - 2 - len(caveats))]]
+        return replace(
+            self,
+            causes=causes,
+            concessions=tuple(kept[: len(self.concessions)]),
+            actions=tuple(kept[len(self.concessions) :]),
+            caveats=(*self.caveats[: max(0, count - 2)], SourcedText(pointer)),
+        )
+
+
+def _with_footnotes(sentences: Sequence[SourcedText]) -> list[str]:
+    return [f"{text} [1]" if record else text for text, record in sentences]
+
+
+def finding_rows(advice: Advice, language: str) -> tuple[PlanRow, ...]:
+    """Return all rows of the table by their numbers, whether open or decided."""
+    rows = (_row(advice, finding, language) for finding in findings_of(advice))
+    return advice.once(f"finding rows {language}", lambda: tuple(rows))
+
+
+def plan_rows(advice: Advice, language: str) -> list[PlanRow]:
+    """Return the open rows of the required changes and of the missing answers."""
+    return [row for row in _open_rows(advice, language) if not row.finding.improvement]
 
 
 def improvement_rows(advice: Advice, language: str) -> list[PlanRow]:
-    """Return the rows that follow those of ``plan_rows``, and that no requirement needs."""
-    rows = []
-    for numbered, improvement in numbered_improvements(advice):
-        words, trial = ImprovementWriter(improvement, language), improvement.choice.trial
-        added = main_additions_text([*effect_between(trial.before, trial.after).added], language)
-        order = added and phrase("deciding.order.labelled", language, order=added)
-        rows.append(
-            PlanRow(
-                numbered=numbered,
-                causes=words.problems(),
-                concession="",
-                work=join_sentences([*words.actions(), order], language),
-                language=language,
-                mark=phrase("plan.improve.mark", language),
-            )
-        )
-    return rows
+    """Return the open rows that no requirement needs."""
+    return [row for row in _open_rows(advice, language) if row.finding.improvement]
 
 
-def improvements_sentence(advice: Advice, language: str) -> str:
-    """Return how many changes we recommend beyond the requirements; empty if there are none."""
-    if not (count := len(improvements_of(advice))):
-        return ""
-    return phrase(f"plan.improve.summary.{'one' if count == 1 else 'many'}", language, count=count)
+def _open_rows(advice: Advice, language: str) -> Iterator[PlanRow]:
+    return (row for row in finding_rows(advice, language) if row.finding.state is State.OPEN)
 
 
-def _row(advice: Advice, numbered: NumberedDecision, language: str) -> PlanRow:
-    fault = numbered.decision
-    if isinstance(fault, Unanswered):
-        what = _questions_text(blueprint_of(advice), fault.keys, language)
+def _row(advice: Advice, finding: PlanFinding, language: str) -> PlanRow:
+    decision = finding.numbered.decision
+    if finding.improvement:
+        improvement = ImprovementWriter(finding.improvement, language)
+        mark = "" if finding.state is State.TAKEN else phrase("plan.improve.mark", language)
+        actions = tuple(improvement.actions())
+        return PlanRow(finding, language, improvement.problems(), actions, mark=mark)
+    if isinstance(decision, Unanswered):
+        what = questions_text(blueprint_of(advice), decision.keys, language)
         missing = SourcedText(phrase("assessment.missing", language, what=what))
-        return PlanRow(numbered, (missing,), "", phrase("plan.enter", language), language)
-    assert isinstance(fault, Refused | Missed)
-    causes = tuple({own.text: own for own in problem_sentences(advice, fault, language)}.values())
-    if not fault.has_recommended_fix:
-        work = join_sentences(_instead_of_fix(advice, fault, language), language)
-        return PlanRow(numbered, causes, "", work, language)
-    plan = plan_of(advice)
-    net = NetFix(advice, fault.best_fix, plan.after if plan else None)
-    words = FixWriter(net, language)
-    concession = join_sentences(words.concessions(), language)
-    work = join_sentences(words.actions(), language)
-    if added := main_additions_text(net.added_items, language):
-        alone = phrase("deciding.order.labelled", language, order=added)
-        is_plain = work and not net.figures  # after a figure, a bracket would seem to explain it
-        work = (
-            insert_before_final_full_stop(work, f"({added})")
-            if is_plain
-            else join_sentences([work, alone], language)
-        )
-    work = join_sentences([work, *words.caveats(with_risks=True)], language)
-    return PlanRow(numbered, causes, concession, work, language)
+        return PlanRow(finding, language, (missing,), (phrase("plan.enter", language),))
+    row = PlanRow(finding, language, _causes(advice, finding, language), ())
+    if finding.change:
+        return _with_change(row, finding.change)
+    if isinstance(decision, Trade):
+        taken = choice_instruction(advice, decision, decision.choices[0], language)
+        return replace(row, actions=(taken,))
+    assert isinstance(decision, Refused | Missed)
+    return replace(row, actions=tuple(filter(None, _instead_of_fix(advice, decision, language))))
 
 
-def _questions_text(blueprint: Blueprint, keys: Iterable[AnswerKey], language: str) -> str:
-    naming = partial(display_name_for_subjects, blueprint, language=language)
-    return question_labels_with_subjects(keys, "", language, naming, blueprint)
+def _causes(advice: Advice, finding: PlanFinding, language: str) -> tuple[SourcedText, ...]:
+    if finding.is_needless:
+        return (SourcedText(phrase("plan.needless", language)),)
+    sentences = problem_sentences(finding.problem, language) if finding.problem else ()
+    if causes := tuple({sentence.text: sentence for sentence in sentences}.values()):
+        return causes
+    numbered = finding.numbered
+    subject = numbered.reply.subject or decision_subject(advice, numbered.decision, language)
+    return (SourcedText(subject),)
+
+
+def _with_change(row: PlanRow, change: Choice) -> PlanRow:
+    finding, language = row.finding, row.language
+    words = FixWriter(NetFix(change.trial.before, change), language)
+    concessions, actions = [*words.concessions()], [*words.actions()]
+    if not (concessions or actions):
+        actions = [phrase("trades.changed", language)]
+    first = concessions or actions
+    first[0] = words.with_presumed_facts(first[0])
+    instead = phrase("trades.withdraw", language) if finding.is_needless else ""
+    if finding.smaller:
+        smaller = FixWriter(NetFix(finding.smaller.trial.before, finding.smaller), language)
+        instead = join_sentences(smaller.actions(), language)
+    return replace(
+        row,
+        concessions=tuple(concessions),
+        actions=tuple(actions),
+        caveats=tuple(words.caveats()),
+        revision=instead and phrase("deciding.advice.revised", language, choice=instead),
+    )
 
 
 def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> Iterator[str]:
@@ -144,48 +183,9 @@ def _instead_of_fix(advice: Advice, fault: Refused | Missed, language: str) -> I
     else:
         yield phrase("plan.no-fix", language)
         if fault.fixes:
-            yield FixWriter(NetFix(advice, fault.best_fix), language).label(with_risks=True)
+            yield FixWriter(NetFix(advice, fault.best_fix), language).label(with_risks=False)
         else:
             yield hints_text(advice, fault, language)
-
-
-def plan_outcome_sentence(advice: Advice, language: str) -> str:
-    """Return the assessed result after the plan; empty if no fault is open."""
-    plan = plan_of(advice)
-    if plan is None:
-        return ""
-    rest = phrase("plan.partial", language) if plan.is_partial else ""
-    if not (count := len(plan.steps)):
-        return rest or phrase("plan.no-steps", language)
-    relaxing = sum(step.best_fix.is_concession for step in plan.steps)
-    key = f"plan.with.{'one' if count == 1 else 'many'}.{min(relaxing, 2)}"
-    changes = phrase(key, language, count=count, relaxing=relaxing)
-    after, is_accepted = briefing_of(plan.after), leaves_only_accepted_misses(advice, plan)
-    status = after.assessment.status
-    texts = [
-        phrase(f"plan.then.{'accepted' if is_accepted else status}", language, changes=changes)
-    ]
-    if status.is_met or is_accepted:
-        if conditions := conditions_besides_plan(advice, plan):
-            what = verdict_conditions_text(after.blueprint, conditions, language)
-            texts.append(phrase("plan.provided", language, what=what))
-        if is_memory_check_skipped(after.assessment):
-            texts.append(phrase("assessment.verdict.unsized", language))
-    elif not status.is_known and (keys := answers_needed_by_plan(advice, plan)):
-        what = _questions_text(after.blueprint, keys, language)
-        texts.append(phrase("plan.to-enter", language, what=what))
-    return join_sentences([*texts, rest], language)
-
-
-def replaced_order_sentence(advice: Advice, language: str) -> str:
-    """Return the plan's net change to the order if it removes or exchanges items; rows only add."""
-    plan = plan_of(advice)
-    effect = effect_between(advice, plan.after) if plan and plan.steps else None
-    if not (
-        effect and (effect.exchanged or any(own.kind not in MINOR_KINDS for own in effect.saved))
-    ):
-        return ""
-    return phrase("plan.net-order", language, order=order_change_text(effect, language))
 
 
 def relaxed_target_texts(advice: Advice, fixes: Iterable[Choice], language: str) -> list[str]:

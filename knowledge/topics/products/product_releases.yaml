@@ -84,6 +84,20 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: exchange-moves-to-new-servers
+  en: >-
+    The OS under Exchange cannot be upgraded in place to another major version. Exchange 2016 and earlier
+    run on no OS that later releases support, so their upgrade takes new servers too.
+  ja: >-
+    Exchange が稼働するサーバーの OS は、別のメジャー バージョンへインプレース アップグレードできない。Exchange 2016 以前は、後継バージョンと共通の対応 OS がないため、そのアップグレードにも新しいサーバーが必要である。
+  sources:
+    - {id: exchange-supportability-matrix, section: Supported operating systems}
+  applies: {product: {exchange: any}}
+  strength: required
+  certainty: implied
+  values: {up_to: "2016"}
+  checked: 2027-01-03
+
 - id: exchange-2016-needs-windows-2012
   en: Exchange 2016 needs Windows Server 2012, 2012 R2 or 2016. Windows Server 2008 R2 and earlier are not supported.
   ja: Exchange 2016 には、Windows Server 2012、2012 R2、2016 のいずれかが必要である。Windows Server 2008 R2 以前はサポート対象外である。

@@ -12,11 +12,10 @@ from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
+from knowledge.text.plan.results import improvements_sentence, plan_outcome_sentence
 from knowledge.text.search.plan import (
     PlanRow,
     improvement_rows,
-    improvements_sentence,
-    plan_outcome_sentence,
     plan_rows,
 )
 from knowledge.text.sentences import join_sentences

@@ -1,0 +1,218 @@
+"""The table of findings: each cause with its net change, whether open, taken or accepted.
+
+The customer signs one document that says what was wrong and what is done about it. So a row has
+the same problem and the same change before and after it is decided, and only its state differs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from enum import StrEnum
+
+from facts.sections.own_words import ACCEPTED
+from knowledge.advice import Advice
+from knowledge.briefing.answers.opening import (
+    advice_after_all_changes,
+    decisions_of_plan,
+    improvements_of,
+)
+from knowledge.briefing.answers.replies import (
+    NumberedDecision,
+    is_on_existing_single_point,
+    numbered_decisions,
+)
+from knowledge.briefing.answers.taken_fixes import advice_as_found, is_taken, taken_fixes
+from knowledge.briefing.briefing import briefing_of
+from knowledge.briefing.choices.described_points import is_on_described_point
+from knowledge.briefing.choices.needed_steps import problems_covered, problems_of
+from knowledge.briefing.decision_kinds import CURED_TOPICS, Choice, Decision, Missed, Refused, Trade
+from knowledge.briefing.outcomes.misses import Miss
+from knowledge.briefing.plan.causes import causes_of, miss_showing
+from knowledge.briefing.plan.diagnosis import Problem, problem_of
+from knowledge.briefing.plan.improvements import (
+    Improvement,
+    improvement_between,
+    improvements_after,
+)
+from knowledge.briefing.plan.leaving_out import (
+    advice_without_records,
+    advice_without_step,
+    causes_removed,
+    net_change,
+)
+from knowledge.briefing.plan.planning import plan_of, plan_with_accepted_misses
+from knowledge.estate.blueprint.model import AnswerKey
+from knowledge.estate.blueprint.planned_change import PlannedChange
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Point
+from knowledge.search.lasting_results import cached_until_accepting
+
+
+class State(StrEnum):
+    """What the customer has decided on a finding."""
+
+    OPEN = "open"
+    TAKEN = "taken"
+    ACCEPTED = "accepted"
+
+
+@dataclass(frozen=True)
+class PlanFinding:
+    """A required change with its ``problem``, an ``improvement``, or with neither a missing answer.
+
+    A fix that release 1.7 has recorded has neither, because it cannot be left out again.
+    """
+
+    numbered: NumberedDecision
+    state: State
+    problem: Problem | None = None
+    change: Choice | None = None
+    """The net change; None where no fix is recommended."""
+    improvement: Improvement | None = None
+    is_needless: bool = False
+    smaller: Choice | None = None
+    """What we now recommend instead of a taken change that has become too large."""
+
+    @property
+    def is_required(self) -> bool:
+        """Whether the row is about a requirement that is or was missed."""
+        return self.numbered.decision.topic in CURED_TOPICS
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the change was taken, and we would now recommend less."""
+        return self.is_needless or self.smaller is not None
+
+    @property
+    def answers_set(self) -> set[AnswerKey]:
+        """The answers that taking the change has set."""
+        changes = self.numbered.reply.changes if self.state is State.TAKEN else ()
+        points = (Point(answer.entity, answer.names, answer.question) for answer in changes)
+        return {AnswerKey(point.entity, point.label, point.question) for point in points}
+
+
+def findings_of(advice: Advice) -> tuple[PlanFinding, ...]:
+    """Return the rows of the table, by their numbers; none for a design that needs no change."""
+    return advice.once("findings", lambda: tuple(_collect_findings(advice)))
+
+
+def finding_on(advice: Advice, numbered: NumberedDecision) -> PlanFinding | None:
+    """Return the row of one decision; None if it is not about a required change."""
+    decision, plan = numbered.decision, plan_with_accepted_misses(advice)
+    if isinstance(decision, Refused | Missed):
+        is_accepted = bool(plan and decision in plan.accepted)
+        state = State.ACCEPTED if is_accepted else State.OPEN
+        problem, change = cached_until_accepting(
+            advice, f"finding {decision.id}", lambda: _problem_and_change(advice, decision)
+        )
+        return PlanFinding(numbered, state, problem=problem, change=change)
+    if decision.topic not in CURED_TOPICS or not is_taken(numbered):
+        return None
+    if (taken := taken_fixes(advice).get(numbered.id)) is None:
+        return PlanFinding(numbered, State.TAKEN)
+    return PlanFinding(
+        numbered,
+        State.TAKEN,
+        problem=problem_of(
+            taken.raised_in, taken.causes, today=advice_as_found(advice), fix=taken.change
+        ),
+        change=taken.change,
+        is_needless=taken.is_needless,
+        smaller=taken.smaller,
+    )
+
+
+def problem_behind(advice: Advice, decision: Decision) -> Problem | None:
+    """Return what a decision on a required change is about, before and after it is made."""
+    if decision.topic not in CURED_TOPICS:
+        return None
+    listed = (each for each in numbered_decisions(advice) if _is_same(each.decision, decision))
+    if numbered := next(listed, None):
+        finding = finding_on(advice, numbered)
+        return finding.problem if finding else None
+    if isinstance(decision, Refused | Missed):
+        return problem_of(decision.raised_in or advice, [decision], today=advice)
+    return None
+
+
+def _is_same(listed: Decision, decision: Decision) -> bool:
+    return listed == decision if isinstance(decision, Trade) else listed.id == decision.id
+
+
+def _collect_findings(advice: Advice) -> Iterator[PlanFinding]:
+    open_ids = {numbered.id for numbered in decisions_of_plan(advice)}
+    improvements = {row.decision_id: row for row in improvements_of(advice)}
+    for numbered in numbered_decisions(advice):
+        if finding := finding_on(advice, numbered):
+            yield finding
+        elif numbered.id in open_ids:
+            yield PlanFinding(numbered, State.OPEN)
+        elif improvement := improvements.get(numbered.id) or _decided_improvement(advice, numbered):
+            decided = State.TAKEN if is_taken(numbered) else State.ACCEPTED
+            state = decided if numbered.is_made else State.OPEN
+            yield PlanFinding(numbered, state, improvement=improvement)
+
+
+def _problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem, Choice | None]:
+    plan, today = plan_with_accepted_misses(advice), advice_as_found(advice)
+    raised_in = fault.raised_in or advice
+    if not fault.has_recommended_fix:
+        return problem_of(raised_in, [fault], today=today), None
+    before, after = fault.best_fix.trial.before, fault.best_fix.trial.after
+    step = next((step for step in plan.steps if step == fault), None) if plan else None
+    alone = plan and step and advice_without_step(advice, plan, step)
+    if plan and alone and causes_removed(alone, plan.after):
+        before, after = alone, plan.after
+    causes = causes_removed(before, after)
+    change = net_change(before, after, causes)
+    if plan and not step:  # it is left out of the plan, so it is what remains after the plan
+        covered = [problems_covered(advice, part) for part in (fault, *fault.settles)]
+        others = problems_of(plan.after).difference(*covered)
+        if left := [*filter(_is_judged, causes_of(plan.after, without=others))]:
+            return problem_of(plan.after, left, today=today, fix=change), change
+    if not causes:
+        return problem_of(raised_in, [fault], today=today, fix=change), change
+    return problem_of(before, causes, today=today, fix=change), change
+
+
+def _is_judged(cause: Refused | Missed) -> bool:
+    return not cause.cannot_be_judged
+
+
+def _decided_improvement(advice: Advice, numbered: NumberedDecision) -> Improvement | None:
+    trade = numbered.decision
+    if not (isinstance(trade, Trade) and numbered.is_made):
+        return None
+    if not is_on_existing_single_point(advice, trade):
+        return None
+    plan = plan_of(advice)
+    after = plan.after if plan else advice
+    if not is_taken(numbered):
+        if not is_on_described_point(after, trade):
+            return None
+        start = advice_after_all_changes(advice)
+        return next(iter(improvements_after(start, {numbered.id: trade})), None)
+    reply = numbered.reply
+    if reply.answer != ACCEPTED or not reply.replaced_choice:
+        return None
+    before = advice_without_records(after, [numbered.id])
+    if not is_on_described_point(before, trade):
+        return None
+    return improvement_between(before, after, decision_id=numbered.id, decided=trade)
+
+
+def changes_without_row(advice: Advice) -> list[PlannedChange]:
+    """Return the planned changes that no row tells, such as those that the user has typed."""
+    told = {key for finding in findings_of(advice) for key in finding.answers_set}
+    return [change for key, change in blueprint_of(advice).planned.items() if key not in told]
+
+
+def miss_of_first_finding(advice: Advice) -> Miss | None:
+    """Return the miss that shows the first problem which is not mended yet."""
+    briefing = briefing_of(advice)
+    faults = causes_of(advice)
+    if len(faults) > 1:
+        listed = (numbered.decision for numbered in numbered_decisions(advice))
+        faults = [fault for fault in listed if isinstance(fault, Refused | Missed)]
+    return next(filter(None, (miss_showing(briefing.misses, fault) for fault in faults)), None)

@@ -1,0 +1,120 @@
+"""The fixes that the customer has taken: what each is for, and whether we would still advise it.
+
+A link that was raised to 1,000 Mbps on an assumed daily change may need 100 once that is measured,
+or no upgrade at all. The decision stands until the user changes it, so we have to say so.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from facts.sections.own_words import Reply
+from facts.versions.recorded_choices import design_agrees_with
+from knowledge.advice import Advice
+from knowledge.briefing.answers.replies import (
+    NumberedDecision,
+    ids_of_replaced_fixes,
+    is_on_existing_single_point,
+    numbered_decisions,
+)
+from knowledge.briefing.decision_kinds import CURED_TOPICS, Choice, Missed, Refused, Trade
+from knowledge.briefing.plan.causes import causes_of
+from knowledge.briefing.plan.leaving_out import advice_without_records, causes_removed, net_change
+from knowledge.briefing.plan.net_changes import is_as_good, with_smaller_sizes
+from knowledge.briefing.plan.planning import plan_of
+from knowledge.search.lasting_results import cached_until_accepting
+
+
+@dataclass(frozen=True)
+class TakenFix:
+    """A recorded fix as its net ``change``, which removes the ``causes`` of ``raised_in``."""
+
+    change: Choice
+    causes: tuple[Refused | Missed, ...]
+    raised_in: Advice
+    is_needless: bool = False
+    smaller: Choice | None = None
+    """The same fix with the sizes that its cause would get today."""
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether we would now recommend less."""
+        return self.is_needless or self.smaller is not None
+
+
+def is_taken(numbered: NumberedDecision) -> bool:
+    """Tell whether a decision was settled by changing the design."""
+    is_recorded = isinstance(numbered.decision, Trade)
+    return is_recorded and numbered.is_made and numbered.reply.has_changed_design
+
+
+def taken_fixes(advice: Advice) -> Mapping[str, TakenFix]:
+    """Return the taken fixes by their ids. A record of 1.7 cannot be withdrawn, and is left out."""
+    return cached_until_accepting(advice, "taken fixes", lambda: dict(_judge_taken_fixes(advice)))
+
+
+def advice_as_found(advice: Advice) -> Advice:
+    """Return the advice on the design before any row of the plan was taken."""
+    keys = [*_ids_of_improvements(advice), *_with_replaced(advice, _ids_of_fixes(advice))]
+    return cached_until_accepting(advice, "as found", lambda: advice_without_records(advice, keys))
+
+
+def _ids_of_fixes(advice: Advice) -> list[str]:
+    return [
+        numbered.id
+        for numbered in reversed(numbered_decisions(advice))
+        if numbered.decision.topic in CURED_TOPICS and is_taken(numbered)
+        if numbered.reply.replaced_choice
+    ]
+
+
+def _ids_of_improvements(advice: Advice) -> list[str]:
+    return [
+        numbered.id
+        for numbered in reversed(numbered_decisions(advice))
+        if is_taken(numbered) and is_on_existing_single_point(advice, numbered.decision)
+    ]
+
+
+def _with_replaced(advice: Advice, keys: Sequence[str]) -> list[str]:
+    """A part that was enlarged twice has one row, from the size that was found to the last."""
+    listed = {numbered.id for numbered in numbered_decisions(advice)}
+    found = [*keys]
+    for key in found:
+        replaced = ids_of_replaced_fixes(advice.design.own_words, key)
+        found += (other for other in replaced if other not in listed and other not in found)
+    return found
+
+
+def _judge_taken_fixes(advice: Advice) -> Iterator[tuple[str, TakenFix]]:
+    if not (keys := _ids_of_fixes(advice)):
+        return
+    plan, replies = plan_of(advice), advice.design.own_words.replies
+    # An improvement is optional, so it makes no required fix needless.
+    whole = advice_without_records(plan.after if plan else advice, _ids_of_improvements(advice))
+    needless: list[str] = []
+    for key in keys:
+        is_final = design_agrees_with(whole.design, replies[key])
+        after = whole if is_final else advice
+        before = advice_without_records(after, _with_replaced(advice, [key]))
+        causes = causes_removed(before, after)
+        change = net_change(before, after, causes)
+        if causes:
+            smaller = with_smaller_sizes(change) if is_final else None
+            yield key, TakenFix(change, tuple(causes), before, smaller=smaller)
+            continue
+        # Of two fixes that replace each other, one has to stay.
+        shorter = advice_without_records(whole, _with_replaced(advice, [*needless, key]))
+        found = advice_as_found(advice)
+        if is_final and not causes_removed(shorter, whole) and is_as_good(found, shorter, whole):
+            needless.append(key)
+            yield key, TakenFix(change, (), before, is_needless=True)
+        else:
+            yield key, TakenFix(change, _causes_about(found, replies[key]), found)
+
+
+def _causes_about(advice: Advice, reply: Reply) -> tuple[Refused | Missed, ...]:
+    names = {*reply.sites, *reply.workloads}
+    alike = (cause for cause in causes_of(advice) if names & {*cause.sites, *cause.workloads})
+    return tuple(alike)[:1]
