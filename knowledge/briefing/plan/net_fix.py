@@ -12,6 +12,7 @@ from knowledge.advice import Advice, Noted
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.changes.workloads import records_against_upgrade_in_place
 from knowledge.briefing.decision_kinds import Choice
+from knowledge.briefing.load import gives_link_barely_enough_speed
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event, Role, Workload
 from knowledge.estate.planning.build import blueprint_of
