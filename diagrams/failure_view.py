@@ -24,7 +24,7 @@ def failure_view(advice: Advice, failure: Failure, language: str) -> Drawing:
 
     The failure is one of those from ``knowledge.estate.assessment.of_advice.drill``.
     """
-    picture = cached_picture_of_advice(advice, language)
+    picture = cached_picture_of_advice(advice, language, with_plan=False)
     return Drawing(
         as_dot(picture.draw_page_after_failure(failure)),
         failure_page_alternative_text(picture, failure),

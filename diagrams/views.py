@@ -12,6 +12,7 @@ from diagrams.network import draw_host_network_page, network_page_alternative_te
 from diagrams.picture.description import page_alternative_text
 from diagrams.picture.picture import Picture
 from knowledge.advice import Advice
+from knowledge.briefing.answers.findings import miss_of_first_cause, miss_of_first_finding
 from knowledge.briefing.briefing import briefing_of
 from knowledge.estate.blueprint.storage_traffic import storage_replica_path
 from knowledge.estate.planning.build import blueprint_of
@@ -45,10 +46,15 @@ class View:
         return self.pages(advice, language)[0].words()
 
 
-def cached_picture_of_advice(advice: Advice, language: str) -> Picture:
-    """Return the picture of an advice. It is made only once for each language."""
+def cached_picture_of_advice(advice: Advice, language: str, *, with_plan: bool = True) -> Picture:
+    """Return the picture of an advice, headed by its first finding. It is made only once.
+
+    Whoever cannot wait for the plan gets the cause that the plan looks at first.
+    """
+    leading = miss_of_first_finding(advice) if with_plan else miss_of_first_cause(advice)
+    key = f"picture {language} {leading and [row.key for row in leading.rows]}"
     return cached_across_keeping(
-        advice, f"picture {language}", lambda: Picture(briefing_of(advice), language)
+        advice, key, lambda: Picture(briefing_of(advice), language, leading)
     )
 
 

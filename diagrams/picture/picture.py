@@ -44,6 +44,7 @@ from diagrams.picture.layout.paging import divide_topology_into_pages
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.failures.played import SimulatedFailure, simulate_single_failure
 from knowledge.briefing.outcomes.fates import Result, outcome_shared_by_systems, result_of_recovery
+from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.outcomes.recoveries import Recovery
 from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.ways import Incident
@@ -67,13 +68,17 @@ class Picture:
     ``compact`` has one band for each class of systems. ``topology`` is what the detail pages show:
     there, single systems get bands of their own where rows are free.
     ``topology_with_card_per_cluster`` is the same without stacking equal sites on one card.
+    The headline names the ``leading`` miss, which is by default the most serious.
     """
 
-    def __init__(self, result: Briefing | Assessment, language: str) -> None:
+    def __init__(
+        self, result: Briefing | Assessment, language: str, leading: Miss | None = None
+    ) -> None:
         self.briefing = result if isinstance(result, Briefing) else Briefing(result)
         self.assessment, self.language = self.briefing.assessment, language
         self.words = Words(self.briefing.blueprint, language)
-        self.headline = first_page_headline(self.briefing, self.words)
+        self._leading = leading or next(iter(self.briefing.misses), None)
+        self.headline = first_page_headline(self.briefing, self.words, self._leading)
         self._classes = system_classes_with_guest_clusters_split(self.briefing)
         self._whole = build_unstacked_topology(self.briefing, self._classes, self.words)
         self._stacks = stacks_of_equal_site_cards(self._whole)
@@ -160,8 +165,8 @@ class Picture:
     def detail_pages(self) -> list[Page]:
         """All pages but the overview. The first shows what the headline is about."""
         pages = list(self._detail_layout_with_free_rows_filled.pages)
-        if self.briefing.misses:
-            row, blueprint = self.briefing.misses[0].rows[0], self.briefing.blueprint
+        if self._leading:
+            row, blueprint = self._leading.rows[0], self.briefing.blueprint
             pages.sort(
                 key=lambda page: (
                     not self._scope_of_detail_page(page).shows_subject_of(row, blueprint)
@@ -203,7 +208,9 @@ class Picture:
         if len(self.pages) <= 1 or self.pages[index].sites or not self.briefing.systems:
             return self.headline
         scope = self._scope_of_detail_page(self.pages[index])
-        return detail_page_headline(self.briefing, scope, self.words, is_first=not index)
+        return detail_page_headline(
+            self.briefing, scope, self.words, is_first=not index, leading=self._leading
+        )
 
     def _scope_of_detail_page(self, page: Page) -> PageScope:
         stacks = {stack[0]: stack for stack in self._stacks}

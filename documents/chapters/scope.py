@@ -33,10 +33,12 @@ from knowledge.text.estate.machine_sets import (
     tier_sort_key,
 )
 from knowledge.text.estate.systems import (
+    guest_system_before_upgrade,
     inventory_entry_for_vm,
     product_or_server_kind_name,
     system_name_of_vm,
 )
+from knowledge.text.plan.releases import planned_upgrade_text
 from knowledge.text.releases import format_iso_date, windows_release_name
 from knowledge.text.sentences import insert_before_final_full_stop
 
@@ -303,40 +305,42 @@ class _OperatingSystemRow(NamedTuple):
     system_id: str
     needs_attention: bool
     """Whether its support ends soon or has ended, or it is not a listed guest system."""
+    today: str
+    """What the VMs run before a planned upgrade; else the same as ``system_id``."""
 
 
 def _operating_system_rows(context: Context) -> Iterator[_OperatingSystemRow]:
     """Yield a row for each guest operating system, including those of VMs that are left out."""
-    blueprint, counts = context.blueprint, dict[str, Counter[str]]()
-    for own in context.workloads:
-        for vm in own.stated_machines:
-            entry = inventory_entry_for_vm(blueprint, own, vm)
-            counts.setdefault(_operating_system_id_for_table(vm.guest_system, entry), Counter())[
-                vm.cluster
-            ] += 1
+    blueprint, language = context.blueprint, context.language
+    counts: dict[tuple[str, str], Counter[str]] = {}
+    for workload in context.workloads:
+        for vm in workload.stated_machines:
+            entry = inventory_entry_for_vm(blueprint, workload, vm)
+            system = _operating_system_id_for_table(vm.guest_system, entry)
+            today = guest_system_before_upgrade(blueprint, workload, vm)
+            counts.setdefault((today or system, system), Counter())[vm.cluster] += 1
     for left in context.advice.design.left_out:
-        counts.setdefault(
-            _operating_system_id_for_table(left.machine.guest_system, left.machine), Counter()
-        )[""] += 1
+        system = _operating_system_id_for_table(left.machine.guest_system, left.machine)
+        counts.setdefault((system, system), Counter())[""] += 1
     words = by_id("workload")["guest_system"].words
     order = [*reversed(WINDOWS_SERVER), *words, UNLISTED, UNKNOWN]
-    for system in sorted(counts, key=order.index):
+    for today, system in sorted(counts, key=lambda pair: [*map(order.index, pair)]):
         name = (
-            windows_release_name(system, context.language)
-            if system in words and system != "other"
-            else ""
+            windows_release_name(system, language) if system in words and system != "other" else ""
         )
-        dated = system in WINDOWS_SERVER
+        if today != system:
+            name = escape(planned_upgrade_text(today, system, language))
         ending = (
-            dated
-            and support_state_on_date(support_period_of_release(system), context.advice.as_of)
+            today in WINDOWS_SERVER
+            and support_state_on_date(support_period_of_release(today), context.advice.as_of)
             not in _SUPPORTED
         )
         yield _OperatingSystemRow(
             label=name or context.text(f"scope.system.{system}"),
-            vms_by_cluster=counts[system],
+            vms_by_cluster=counts[today, system],
             system_id=system,
-            needs_attention=ending or system == UNLISTED,
+            needs_attention=ending or system == UNLISTED or today != system,
+            today=today,
         )
 
 
@@ -369,7 +373,7 @@ def _operating_system_support_table(
         [
             row.label,
             *figures(row.vms_by_cluster),
-            _operating_system_support_cell(context, row.system_id),
+            _support_now_and_after_upgrade_cell(context, row),
         ]
         for row in rows
     ]
@@ -383,11 +387,19 @@ def _operating_system_support_table(
     )
 
 
-def _operating_system_support_cell(context: Context, system: str) -> str:
+def _support_now_and_after_upgrade_cell(context: Context, row: _OperatingSystemRow) -> str:
+    """The status is today's, since an upgrade is not done by planning it."""
+    if row.today == row.system_id or row.system_id not in WINDOWS_SERVER:
+        return _operating_system_support_cell(context, row.system_id)
+    end = format_iso_date(support_period_of_release(row.system_id).extended, context.language)
+    after = context.text("scope.after-upgrade", date=end)
+    return _operating_system_support_cell(context, row.today, remark=after)
+
+
+def _operating_system_support_cell(context: Context, system: str, *, remark: str = "") -> str:
     if system in (UNLISTED, WINDOWS_SERVER[0], *guest_os_too_old_or_new(context.assessment)):
-        return context.status(
-            "bad", *(context.text(f"scope.unsupported{key}") for key in ("", ".rest"))
-        )
+        rest = context.text("scope.unsupported.rest") + remark
+        return context.status("bad", context.text("scope.unsupported"), rest)
     if system not in WINDOWS_SERVER:
         return status_cell("neutral", context.text("scope.unchecked"))
     span = support_period_of_release(system)
@@ -401,7 +413,7 @@ def _operating_system_support_cell(context: Context, system: str) -> str:
     )
     tone: Tone = "good" if key == "supported" else "caution"
     return context.status(
-        tone, context.text(f"scope.{key}"), insert_before_final_full_stop(rest, marks)
+        tone, context.text(f"scope.{key}"), insert_before_final_full_stop(rest, marks) + remark
     )
 
 

@@ -42,6 +42,7 @@ storage.advice: {en: "None is ordered.", ja: "調達品には含まない。"}
 witness.advice: {en: "The result assumes it; check the quorum settings.", ja: "判定の前提であるため、クォーラムの設定と照合する。"}
 witness.optional: {en: "No required recovery depends on it, but it helps the cluster survive a second failure.", ja: "要件の達成には影響しないが、障害が重なったときにクラスターが停止しにくくなる。"}
 networks.advice: {en: "Confirming records these ports on each host, so correct any difference first: {layout}.", ja: "確認すると各ホストのポートを次のとおり記録するため、相違があれば先に修正する。{layout}。"}
+networks.listed: {en: "Confirming records the ports of section {number}, so correct any difference first.", ja: "確認すると{number}節のポート構成を記録するため、相違があれば先に修正する。"}
 subject: {en: "{what}: {whom}", ja: "{what}: {whom}"}
 postponed: {en: "Change the design; how is still to be worked out, after the more serious points.", ja: "設計を見直す。具体案は、より重大な事項の解決後に検討する。"}
 in-design: {en: "in this design", ja: "本設計"}

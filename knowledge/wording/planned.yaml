@@ -79,4 +79,5 @@ fact.places.round_trip.up-to-5: {en: "the round trip between the two locations o
 title: {en: To change, ja: 変更するもの}
 no-spare: {en: "{mbps} Mbps leaves hardly any bandwidth to spare.", ja: "{mbps} Mbps では、帯域幅にほとんど余裕がない。"}
 stated: {en: "{value} (planned: {planned})", ja: "{value} (変更後: {planned})"}
+upgrade: {en: "{was} → {now} (planned)", ja: "{was} → {now} (予定)"}
 not-stated: {en: Not specified, ja: 未指定}

@@ -30,6 +30,7 @@ unsupported.rest: {en: "on these hosts", ja: "移行先のホストでは使用�
 unchecked: {en: Not checked, ja: 未確認}
 supported: {en: Supported, ja: サポート中}
 supported.rest: {en: "until {date}", ja: "{date}まで"}
+after-upgrade: {en: "; after the upgrade, supported until {date}", ja: "。アップグレード後は{date}までサポート"}
 ending: {en: Ends, ja: 終了間近}
 ending.rest: {en: "on {date}", ja: "{date}"}
 ended: {en: Ended, ja: 終了}

@@ -52,7 +52,7 @@ class Drawing:
 
 def current_picture() -> Picture:
     """Return the picture of the current advice in the current language."""
-    return cached_picture_of_advice(state.current_advice(), current_language())
+    return cached_picture_of_advice(state.current_advice(), current_language(), with_plan=False)
 
 
 def drawing_of_page(index: int) -> Drawing:
@@ -65,7 +65,7 @@ def first_page_drawing_of_advice(advice: Advice) -> Drawing | None:
     """Return the drawing of the first page of any advice's picture; None if it has no page."""
 
     def draw() -> Drawing | None:
-        pages = cached_picture_of_advice(advice, current_language())
+        pages = cached_picture_of_advice(advice, current_language(), with_plan=False)
         return _draw_page(pages, 0) if pages.pages else None
 
     return advice.once(f"screen variant {current_language()}", draw)

@@ -13,6 +13,7 @@ from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.subjects.concerned import machines_of_rows
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.estate.blueprint.model import Blueprint
+from knowledge.text.catalogue import first_existing_phrase
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.estate.refusal_grounds import refused_option_or_finding_label
 from knowledge.text.estate.verdict import shared_reason_for_miss
@@ -40,13 +41,13 @@ class PageScope:
 
 
 def detail_page_headline(
-    briefing: Briefing, scope: PageScope, words: Words, *, is_first: bool
+    briefing: Briefing, scope: PageScope, words: Words, *, is_first: bool, leading: Miss | None
 ) -> Headline:
-    """Return the first miss as far as a page shows it, or else say what the page shows.
+    """Return the leading miss as far as a page shows it, or else say what the page shows.
 
     The first page names all that have the miss, because it is often shown alone.
     """
-    for miss in briefing.misses[:1]:
+    if miss := leading:
         rows = tuple(row for row in miss.rows if scope.shows_subject_of(row, briefing.blueprint))
         if is_first or rows:
             return _headline_of_miss(
@@ -75,12 +76,12 @@ def _headline_of_scope(briefing: Briefing, scope: PageScope, words: Words) -> He
     )
 
 
-def first_page_headline(briefing: Briefing, words: Words) -> Headline:
+def first_page_headline(briefing: Briefing, words: Words, leading: Miss | None) -> Headline:
     """Return the statement above a first page that shows the whole design."""
-    if not briefing.systems and not briefing.misses:
+    if leading:
+        return _headline_of_miss(briefing, leading, words)
+    if not briefing.systems:
         return Headline(words.label_for_wording_key("headline.empty"))
-    if briefing.misses:
-        return _headline_of_miss(briefing, briefing.misses[0], words)
     return Headline(architecture_label(briefing, words))
 
 
@@ -125,7 +126,8 @@ def _label_naming_miss(blueprint: Blueprint, miss: Miss, words: Words) -> Label:
         f"headline.miss.{event}",
         names,
         status=words.text(f"mark.{miss.standing}"),
-        what=words.text(f"measure.{miss.measure}"),
+        what=first_existing_phrase([f"plan.subject.{miss.rows[0].reason}"], words.language)
+        or words.text(f"measure.{miss.measure}"),
     )
 
 

@@ -18,14 +18,16 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.names import is_known_only_by_vm_names
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import Measure
-from knowledge.estate.blueprint.model import CONTROLLER, Machine, Role, Workload
+from knowledge.estate.blueprint.model import CONTROLLER, AnswerKey, Machine, Role, Workload
 from knowledge.text.briefing.assumptions import size_question_names_text
 from knowledge.text.estate.machine_sets import tier_name
 from knowledge.text.estate.systems import (
+    guest_system_before_upgrade,
     inventory_entry_for_vm,
     product_or_server_kind_name,
     system_name_of_vm,
 )
+from knowledge.text.plan.releases import planned_product_text, planned_upgrade_text
 from knowledge.text.releases import windows_release_name
 
 _MAX_COLUMNS = 5
@@ -145,6 +147,8 @@ def _entry_for_alike_vms(
     guest_system = _operating_system_label(
         context, vm.guest_system, listed.system if listed else ""
     )
+    if today := "" if is_new else guest_system_before_upgrade(blueprint, workload, vm):
+        guest_system = escape(planned_upgrade_text(today, vm.guest_system, context.language))
     software = _software_cell(context, workload, vm, guest_system, purpose)
     places = _clusters_of_vm_and_replicas(context, vm, copies)
     size = _size_with_shared_disks(context, alike)
@@ -212,6 +216,12 @@ def _software_cell(
     if not is_role and workload.product != "other":
         product = product_or_server_kind_name([workload], context.language)
         parts = [guest_system] if product in purpose else [guest_system, product]
+        key = AnswerKey("workload", workload.name, "product_release")
+        if (change := context.blueprint.planned.get(key)) and change.today:
+            parts = [
+                guest_system,
+                escape(planned_product_text(context.blueprint, change, context.language)),
+            ]
         return context.join_distinct_with_commas(filter(None, parts))
     if vm.name and not purpose and is_role:
         role_word = context.text(f"screens.role.{workload.product}")

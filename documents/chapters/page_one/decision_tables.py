@@ -37,6 +37,8 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.preparations import ending_guest_support
 from knowledge.briefing.failures.remaining_risks import RemainingRisk
 from knowledge.briefing.grouping import group_by_key
+from knowledge.estate.assessment.answered_conditions import condition_topic
+from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.assessment.risks import Risk
 from knowledge.text.briefing.preparations import preparation_text
 from knowledge.text.briefing.replies import reply_answer_label, reply_subject
@@ -166,9 +168,7 @@ def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> 
         _Row(
             [
                 _subject_cell(context, text),
-                context.join_sentences(
-                    map(escape, (text.choices[0].label, text.choices[0].effect))
-                ),
+                _what_to_confirm(context, text),
             ],
             text.numbered.reply.remark,
         )
@@ -177,6 +177,15 @@ def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> 
     yield from _table(
         context, "deciding.to-confirm", [context.text("deciding.column.confirm")], rows
     )
+
+
+def _what_to_confirm(context: Context, text: DecisionText) -> str:
+    label, details = escape(text.choices[0].label), escape(text.choices[0].effect)
+    if text.numbered.decision.topic == condition_topic(Proviso.NETWORKS):
+        details = context.text(
+            "deciding.networks.listed", number=context.section_number("networks")
+        )
+    return context.join_sentences([label, details])
 
 
 def _options_table(

@@ -1,4 +1,4 @@
-"""The slides of a design: its topology, what happens, each required failure, and its networks."""
+"""The slides of a design: topology, findings, what happens, each required failure, networks."""
 
 from __future__ import annotations
 
@@ -18,12 +18,13 @@ from diagrams.canvas import HEIGHT, WIDTH, Canvas
 from diagrams.picture.description import failure_page_alternative_text
 from diagrams.picture.picture import Picture
 from diagrams.views import VIEWS, ViewPage, cached_picture_of_advice
+from documents.handover.slides.findings import add_findings_slides
+from documents.handover.slides.recoveries import add_recovery_table_slides
 from documents.handover.slides.repeats import (
     merge_similar_network_pages,
     pages_with_distinct_drawings,
 )
 from documents.handover.slides.shapes import draw_canvas_on_slide, pixels_to_emu
-from documents.handover.slides.table import add_recovery_table_slides
 from documents.handover.slides.text import FONT, JAPANESE_FONT, write_speaker_notes
 from documents.writing.archive import repack_zip_with_fixed_timestamps
 from facts.visible_text import excerpt_for_message
@@ -59,6 +60,7 @@ def slide_deck_pptx(advice: Advice, language: str) -> bytes:
         draw_canvas_on_slide(slide, canvas, language)
         write_speaker_notes(slide, page.words(), language)
         if number == 0:
+            add_findings_slides(new_slide, advice, language)
             add_recovery_table_slides(new_slide, briefing_of(advice), language)
     properties = deck.core_properties
     properties.title = excerpt_for_message(str(advice.design.answers.get("project", "")))

@@ -1,44 +1,31 @@
-"""The table of recovery from each failure as PowerPoint tables, on as many slides as needed."""
+"""A PowerPoint table, on as many slides as needed."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
-from itertools import groupby
-from typing import Any
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any, Generic, TypeVar
 
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import nsdecls
 from pptx.slide import Slide
 
-from diagrams.canvas import HEIGHT, INK, MUTED, NAVY, PALE, STEEL, WHITE, WIDTH, Canvas
+from diagrams.canvas import HEIGHT, INK, MUTED, NAVY, PALE, WHITE, WIDTH, Canvas
 from diagrams.measure import estimated_text_width, wrap_text_to_width
-from diagrams.table_looks import EXCEPTION_COLOURS
 from documents.handover.slides.shapes import draw_canvas_on_slide, fill_xml, pixels_to_emu
 from documents.handover.slides.text import text_runs_xml, write_speaker_notes
-from facts.visible_text import spell_out_invisible_characters
-from knowledge.briefing.briefing import Briefing
-from knowledge.text.briefing.what_happens import Entry
-from knowledge.text.briefing.worded_table import (
-    SIGNS,
-    WordedRow,
-    footnotes_for_rows,
-    legend_for_signs_shown,
-    what_happens_column_headings,
-    what_happens_rows,
-)
-from knowledge.text.catalogue import phrase
 
 _LEFT, _TOP, _PADDING = 16, 62, 10
 _TABLE_WIDTH, _WIDEST_COLUMN, _TALLEST_ROW = WIDTH - 2 * _LEFT, 520, 56
 _MAX_ROWS = 14
 _SIZES = (24, 22, 20, 18)
 _NOTE_SIZE, _NOTE_HEIGHT = 20, 26
-_STOPPED = "#EDF0F5"
+_Row = TypeVar("_Row")
 
 
 @dataclass(frozen=True, slots=True)
-class _TableCell:
+class TableCell:
     """A cell of the PowerPoint table; its ``tail`` is never bold."""
 
     text: str = ""
@@ -49,33 +36,18 @@ class _TableCell:
     rule: str = PALE
 
     def unwrapped_width(self, size: int) -> float:
+        """Return the width of the cell with its text on one line."""
         words = estimated_text_width(self.text, size, bold=self.bold) + estimated_text_width(
             self.tail, size
         )
         return words + 2 * _PADDING
 
 
-def add_recovery_table_slides(
-    new_slide: Callable[[], Slide], briefing: Briefing, language: str
-) -> None:
-    """Add the slides of the recovery table; a design without systems gets none."""
-    if not briefing.recovery_table.rows:
-        return
-    layout = _Layout(briefing, language)
-    pages = list(layout.split_rows_into_slides())
-    for number, rows in enumerate(pages, 1):
-        title = phrase("briefing.title", language)
-        if len(pages) > 1:
-            title += f" ({number}/{len(pages)})"
-        layout.draw_table_on_slide(new_slide(), title, rows)
+class SlideTable(ABC, Generic[_Row]):
+    """A table on as many slides as needed, which share the size of the text and the columns."""
 
-
-class _Layout:
-    """The size of the text and the widths of the columns, which all slides of a table share."""
-
-    def __init__(self, briefing: Briefing, language: str) -> None:
-        self.language = language
-        self.rows = what_happens_rows(briefing.recovery_table, briefing.blueprint, language)
+    def __init__(self, rows: Sequence[_Row], language: str) -> None:
+        self.rows, self.language = rows, language
         columns = list(zip(*self._header_and_body_rows(self.rows), strict=True))
         for size in _SIZES:
             widths = [_column_width(column, size) for column in columns]
@@ -87,8 +59,15 @@ class _Layout:
             HEIGHT - _TOP - _NOTE_HEIGHT * (len(self._legend_and_note_lines(self.rows)) + 0.5)
         )
 
-    def split_rows_into_slides(self) -> Iterator[list[WordedRow]]:
-        page: list[WordedRow] = []
+    def add_slides(self, new_slide: Callable[[], Slide], title: str) -> None:
+        """Add the slides, numbered if there are several."""
+        pages = list(self._split_rows_into_slides())
+        for number, rows in enumerate(pages, 1):
+            count = f" ({number}/{len(pages)})" if len(pages) > 1 else ""
+            self._draw_table_on_slide(new_slide(), title + count, rows)
+
+    def _split_rows_into_slides(self) -> Iterator[list[_Row]]:
+        page: list[_Row] = []
         for row in self.rows:
             height = sum(map(self._row_height, self._header_and_body_rows([*page, row])))
             if page and (len(page) == _MAX_ROWS or height > self.room):
@@ -97,7 +76,7 @@ class _Layout:
             page.append(row)
         yield page
 
-    def draw_table_on_slide(self, slide: Slide, title: str, rows: Sequence[WordedRow]) -> None:
+    def _draw_table_on_slide(self, slide: Slide, title: str, rows: Sequence[_Row]) -> None:
         frame: Any = slide.shapes.add_table(
             1,
             len(self.widths),
@@ -132,40 +111,25 @@ class _Layout:
         draw_canvas_on_slide(slide, canvas, self.language)
         write_speaker_notes(slide, "\n".join([title, *footer]), self.language)
 
-    def _header_and_body_rows(self, rows: Sequence[WordedRow]) -> Iterator[list[_TableCell]]:
-        """Yield the header and the rows. Each slide names a failure in the first of its rows."""
-        yield [
-            _TableCell(text, ink=WHITE, fill=NAVY, rule=WHITE)
-            for text in what_happens_column_headings(self.language)
-        ]
-        for failure, members in groupby(rows, lambda row: row.failure):
-            section = list(members)
-            for row in section:
-                is_last = row is section[-1]
-                name = _TableCell(
-                    spell_out_invisible_characters(failure) if row is section[0] else "", rule=WHITE
-                )
-                yield [
-                    replace(box, rule=STEEL) if is_last else box
-                    for box in (name, *_system_and_recovery_cells(row))
-                ]
+    @abstractmethod
+    def _header_and_body_rows(self, rows: Sequence[_Row]) -> Iterator[list[TableCell]]:
+        """Yield the cells of the header, and those of the rows of one slide."""
 
-    def _legend_and_note_lines(self, rows: Sequence[WordedRow]) -> list[str]:
-        signs = (
-            f"{SIGNS[sign]} {word}"
-            for sign, word in legend_for_signs_shown(rows, self.language).items()
-        )
-        remarks = footnotes_for_rows(rows, self.language)
-        return wrap_text_to_width("    ".join([*signs, *remarks]), _TABLE_WIDTH, _NOTE_SIZE)
+    @abstractmethod
+    def _notes(self, rows: Sequence[_Row]) -> list[str]:
+        """Return what stands beneath the rows of one slide."""
 
-    def _row_height(self, boxes: Sequence[_TableCell]) -> float:
+    def _legend_and_note_lines(self, rows: Sequence[_Row]) -> list[str]:
+        return wrap_text_to_width("    ".join(self._notes(rows)), _TABLE_WIDTH, _NOTE_SIZE)
+
+    def _row_height(self, boxes: Sequence[TableCell]) -> float:
         lines = max(
             len(wrap_text_to_width(box.text + box.tail, width - 2 * _PADDING + 1, self.size))
             for box, width in zip(boxes, self.widths, strict=True)
         )
         return lines * self.size * 1.2 + 10
 
-    def _cell_xml(self, box: _TableCell) -> str:
+    def _cell_xml(self, box: TableCell) -> str:
         runs = text_runs_xml(box.text, self.size, box.ink, self.language, bold=box.bold)
         runs += text_runs_xml(box.tail, self.size, MUTED, self.language, bold=False)
         # without a size, an empty paragraph would make its row taller
@@ -179,27 +143,13 @@ class _Layout:
         return f"<a:tc>{body.format(runs)}{look}</a:tc>"
 
 
-def _column_width(column: Sequence[_TableCell], size: int) -> float:
+def _column_width(column: Sequence[TableCell], size: int) -> float:
     """Return the width that a column's cells need; the heading may take two lines."""
     head, *cells = column
     widest = max(box.unwrapped_width(size) for box in set(cells))
     return min(max(widest, 0.7 * head.unwrapped_width(size)), _WIDEST_COLUMN)
 
 
-def _system_and_recovery_cells(row: WordedRow) -> list[_TableCell]:
-    is_stopped = row.source.cell.way.stays_down
-    fill = _STOPPED if is_stopped else WHITE
-    way, *figures = row.entries
-    return [
-        _TableCell(spell_out_invisible_characters(row.systems), bold=False),
-        _cell_for_entry(way, fill, bold=False),
-        *(_cell_for_entry(figure, fill, bold=not is_stopped) for figure in figures),
-    ]
-
-
-def _cell_for_entry(entry: Entry, fill: str, *, bold: bool) -> _TableCell:
-    text, ink = spell_out_invisible_characters(entry.text), INK
-    if entry.standing.needs_attention:
-        text = f"{SIGNS[entry.standing]} {text}"
-        ink, fill = EXCEPTION_COLOURS[entry.standing]
-    return _TableCell(text, f" {entry.limit}".rstrip(), ink, fill, bold)
+def header_cells(headings: Iterable[str]) -> list[TableCell]:
+    """Return the cells of a table's header."""
+    return [TableCell(text, ink=WHITE, fill=NAVY, rule=WHITE) for text in headings]

@@ -6,7 +6,7 @@ the same problem and the same change before and after it is decided, and only it
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -209,10 +209,20 @@ def changes_without_row(advice: Advice) -> list[PlannedChange]:
 
 
 def miss_of_first_finding(advice: Advice) -> Miss | None:
-    """Return the miss that shows the first problem which is not mended yet."""
-    briefing = briefing_of(advice)
-    faults = causes_of(advice)
-    if len(faults) > 1:
-        listed = (numbered.decision for numbered in numbered_decisions(advice))
-        faults = [fault for fault in listed if isinstance(fault, Refused | Missed)]
-    return next(filter(None, (miss_showing(briefing.misses, fault) for fault in faults)), None)
+    """Return the miss that shows the first problem of the table which is not mended yet."""
+    if len(causes_of(advice)) <= 1:
+        return miss_of_first_cause(advice)
+    listed = (numbered.decision for numbered in numbered_decisions(advice))
+    return _first_miss(advice, (fault for fault in listed if isinstance(fault, Refused | Missed)))
+
+
+def miss_of_first_cause(advice: Advice) -> Miss | None:
+    """Return the miss that shows the most serious cause. This takes no search."""
+    return advice.once("miss of first cause", lambda: _first_miss(advice, causes_of(advice)))
+
+
+def _first_miss(advice: Advice, faults: Iterable[Refused | Missed]) -> Miss | None:
+    misses = briefing_of(advice).misses
+    if briefing_of(advice).assessment.denied_conditions:  # the opening leads with these
+        return None
+    return next(filter(None, (miss_showing(misses, fault) for fault in faults)), None)

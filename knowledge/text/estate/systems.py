@@ -9,7 +9,7 @@ from collections.abc import Sequence
 
 from facts.question_bank import by_id
 from facts.sections.machines import Machine as Listed
-from knowledge.estate.blueprint.model import Blueprint, Machine, Workload
+from knowledge.estate.blueprint.model import AnswerKey, Blueprint, Machine, Workload
 from knowledge.text.catalogue import first_existing_phrase, phrase
 
 
@@ -17,6 +17,16 @@ def inventory_entry_for_vm(blueprint: Blueprint, workload: Workload, vm: Machine
     """Return the entry of a VM in the customer's list; None if the VM is not listed."""
     machines = blueprint.entities[workload.name].machines
     return machines[vm.number - 1] if vm.number <= len(machines) else None
+
+
+def guest_system_before_upgrade(blueprint: Blueprint, workload: Workload, vm: Machine) -> str:
+    """Return the OS that a specified VM runs today, if another is planned for it; else ""."""
+    change = blueprint.planned.get(AnswerKey("workload", workload.name, "guest_system"))
+    if change is None or vm.is_added_by_design:
+        return ""
+    listed = inventory_entry_for_vm(blueprint, workload, vm)
+    today = str((listed and listed.guest_system) or change.today or "")
+    return "" if today == vm.guest_system else today
 
 
 def system_name_of_vm(blueprint: Blueprint, workload: Workload, vm: Machine) -> str:
