@@ -121,11 +121,11 @@ check.guest-too-old: {en: "Windows Server {guest}, the guest OS of {whom}, is no
 check.guest-too-new: {en: "Windows Server {guest}, the guest OS of {whom}, needs hosts on {needed} or later; these run {host}.", ja: "{whom}のゲスト OS (Windows Server {guest}) には{needed}以降のホストが必要であるが、ホストは{host}である。"}
 check.partners-on-one-host: {en: "The redundant VMs of {whom} run on the same host, {host}.", ja: "{whom}の冗長構成の仮想マシンが、同じホスト ({host}) で稼働している。"}
 check.too-few-hosts: {en: "With its storage and spare hosts, the cluster at {whom} needs {needed} hosts.", ja: "{whom}のクラスターには、ストレージ構成と予備ホストの条件から、{needed}台のホストが必要である。"}
-check.no-isolated-backup: {en: "No backup of {whom} is offline or immutable, so an attack can destroy the backups too.", ja: "{whom}には、オフラインまたは書き換え不可のバックアップがないため、攻撃でバックアップも失うおそれがある。"}
+check.no-isolated-backup: {en: "The backups of {whom} have no offline or immutable copy, so an attack can destroy them too.", ja: "{whom}には、オフラインまたは書き換え不可のバックアップがないため、攻撃でバックアップも失うおそれがある。"}
 check.machine-too-large: {en: "A VM of {whom} has {needed} GB, and does not start on a host with {limit} GB.", ja: "{whom}の仮想マシン ({needed} GB) は、使用可能なメモリが{limit} GB のホストでは起動できない。"}
 check.memory-in-pieces: {en: "{when}, {whom} has enough memory in total, but a large VM can be left without a host that has room.", ja: "{when}に、{whom}のメモリは合計では足りるが、大きな仮想マシンを収容できるホストが残らないおそれがある。"}
 check.replica-on-an-older-release: {en: "The replicas of {whom} may not start, because the recovery hosts run an older release.", ja: "復旧先のホストの OS が古いため、{whom}のレプリカを起動できないおそれがある。"}
-finding.product-out-of-support: {en: "Support has ended for {release}, which runs {whom}.", ja: "{whom}で使用している{release}は、サポートが終了している。"}
+finding.product-out-of-support: {en: "Support has ended for {release}, on {whom}.", ja: "{whom}で使用している{release}は、サポートが終了している。"}
 finding.guest-out-of-support: {en: "Support has ended for the guest OS of {whom}.", ja: "{whom}のゲスト OS は、サポートが終了している。"}
 finding.hosts-out-of-support: &hosts {en: "Support has ended for {release}, the release of the hosts at {whom}.", ja: "{whom}のホストの OS ({release}) は、サポートが終了している。"}
 finding.new-hosts-out-of-support: *hosts
@@ -135,6 +135,9 @@ subject.guest-support-ended: &guest {en: guest OS, ja: ゲスト OS}
 subject.guest-too-old: *guest
 subject.guest-too-new: *guest
 subject.guest-unconfirmed: *guest
+subject.no-isolated-backup: {en: backup isolation, ja: バックアップの隔離}
+subject.retention-too-short: {en: backup retention, ja: バックアップの保持期間}
+subject.partners-on-one-host: {en: placement, ja: 仮想マシンの配置}
 subject.machine-too-large: {en: memory of the hosts, ja: ホストのメモリ容量}
 subject.replica-on-an-older-release: {en: release of the recovery hosts, ja: 復旧先のホストの OS}
 miss.rto: {en: "{when}, {whom} can be down for {time}; the RTO is {target}.", ja: "{when}に、{whom}は最長で{time}停止する (RTO は{target})。"}
@@ -195,6 +198,7 @@ method.host-cluster: {en: the host cluster alone, ja: ホスト クラスター�
 method.in-guests: {en: "“{what}”", ja: "{what}"}
 protect.host-loss: {en: "Protect {who} with {method}.", ja: "{who}を{method}で保護する。"}
 protect.site-loss: {en: "Protect {who} against a disaster with {method}.", ja: "{who}の災害対策に{method}を使用する。"}
+protect.restore: {en: "Keep a backup of {who} off site, and restore it after a disaster.", ja: "{who}のバックアップを遠隔地に保管し、被災時はそこから復元する。"}
 protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害対策に{method}を使用し、復旧先は{site}とする。"}
 loses: {en: "{who} would no longer be protected by {methods} in this design.", ja: "{who}は{methods}の保護対象から外れる。"}
 measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}

@@ -132,11 +132,14 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
     ]
     refused = {name for refusal in refusals for name in refusal.names}
     shown = [evidence for evidence in symptoms if isinstance(evidence, Evidence)]
+    first_rows = (evidence.rows[0] for evidence in shown if evidence.rows[0].measure in TIMES)
+    recoveries = {step.reason for row in first_rows for step in (row, *row.chain)}
     has_figures = any(_is_lack_of_size(evidence.rows[0]) for evidence in shown)
     alike = group_by_key(
         (_kind_of_miss(evidence.rows[0]), evidence)
         for evidence in shown
         if not (has_figures and evidence.rows[0].workload and is_shortage(evidence.rows[0]))
+        if evidence.rows[0].measure in TIMES or evidence.rows[0].reason not in recoveries
         if not all(_follows_refusal(evidence.blueprint, row, refused) for row in evidence.rows)
     )
     joined = (

@@ -19,7 +19,7 @@ from knowledge.briefing.choices.fixes import tried_fix
 from knowledge.briefing.choices.locality import advice_before_choice, replaced_proposals
 from knowledge.briefing.choices.needed_steps import problems_of
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy
-from knowledge.briefing.plan.causes import causes_of, missed_decision
+from knowledge.briefing.plan.causes import causes_of, is_shortage_of_site_or_link, missed_decision
 from knowledge.briefing.plan.model import Plan
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.differences import difference_between
@@ -58,10 +58,15 @@ def advice_without_records(advice: Advice, reply_ids: Sequence[str]) -> Advice:
 
 
 def _on_proposals_of(whole: Advice, design: Design) -> Advice:
-    """A change that moved no proposal takes one advice to leave out, and not a new proposal."""
-    if owners_by_address(design).keys() != owners_by_address(whole.design).keys():
-        return trial_with_proposals(design, whole)
-    return trial_as_it_stands(replace(design, proposed=whole.design.proposed), whole)
+    """Leave a change out with one advice, unless our own sizes for the ``whole`` may fall short."""
+    if owners_by_address(design).keys() == owners_by_address(whole.design).keys():
+        trial = trial_as_it_stands(replace(design, proposed=whole.design.proposed), whole)
+        causes = causes_removed(trial, whole)
+        is_only_a_size = len(causes) == 1 and design.workloads == stated_design(whole).workloads
+        is_short = any(map(is_shortage_of_site_or_link, causes))
+        if not (whole.design.proposed and is_short) or is_only_a_size:
+            return trial
+    return trial_with_proposals(design, whole)
 
 
 def causes_removed(before: Advice, after: Advice) -> list[Refused | Missed]:

@@ -17,7 +17,7 @@ from knowledge.briefing.plan.net_fix import NetFix, NewFigure
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
+from knowledge.search.methods.designs import BACKUP_RESTORE, HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import (
     first_existing_phrase,
     join_with_catalogue_separators,
@@ -42,7 +42,7 @@ from knowledge.text.sentences import (
 )
 
 _OF_CAPACITY = (*MEMORY_QUESTIONS, "volume_gb", "s2d.drives", "s2d.drive_gb", "replica_mbps")
-_RELEASES = ("host_release", "guest_system", "product_release")
+_RELEASES = ("product_release", "guest_system", "host_release")
 
 
 @dataclass(frozen=True)
@@ -191,7 +191,9 @@ class FixWriter:
         alike = group_by_key(
             ((point.question, text), point) for point, text in self._new_releases()
         )
-        for (question, change), points in alike.items():
+        for (question, change), points in sorted(
+            alike.items(), key=lambda item: _RELEASES.index(item[0][0])
+        ):
             yield self._say(f"release.{question}", who=self._owners(points), change=change)
 
     def _loss_sentences(self) -> Iterator[str]:
@@ -309,6 +311,11 @@ class FixWriter:
         )
         for (event, method, site), names in alike.items():
             key = "protect.at" if site else f"protect.{event}"
+            if (
+                event is Event.SITE
+                and chosen_method(net.new.workloads[names[0]], event) == BACKUP_RESTORE
+            ):
+                key = "protect.restore"
             yield self._say(key, who=self._systems(names), method=method, site=site)
 
     def _recovery_site(self, event: Event, workload: Workload) -> str:

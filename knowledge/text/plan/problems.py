@@ -33,7 +33,7 @@ from knowledge.text.estate.refusal_grounds import (
     refusal_sentence,
     refused_option_or_finding_label,
 )
-from knowledge.text.explanation import duration_text
+from knowledge.text.explanation import decision_label, duration_text
 from knowledge.text.fields import join_with_conjunction
 from knowledge.text.plan.releases import product_with_release_name, windows_releases_text
 from knowledge.text.sentences import (
@@ -49,7 +49,10 @@ def problem_title(problem: Problem, language: str) -> str:
         return ""
     first = problem.symptoms[0]
     if isinstance(first, Refusal):
-        what = refused_option_or_finding_label(first.ground, language)
+        ground = first.ground
+        what = refused_option_or_finding_label(ground, language)
+        if ground.option == "nothing":
+            what = decision_label(ground.topic, language)
         whom = display_name_for_subjects(first.blueprint, first.names, language, first.kind)
     else:
         row = first.rows[0]
