@@ -20,7 +20,7 @@ from documents.chapters.options import (
     all_options_not_chosen_table,
     workable_alternatives_table,
 )
-from documents.chapters.page_one import plan, summary
+from documents.chapters.page_one import decision_tables, plan, summary
 from documents.chapters.page_one.decision_tables import lapsed_answers_table
 from documents.writing.context import Context
 from documents.writing.markdown import heading, join_blocks
@@ -59,6 +59,7 @@ _OUTLINE = {
             risks.preparations_section,
             lambda context: preparations_for(context.advice),
         ),
+        decision_tables.IN_FULL,
     ),
 }
 APPENDICES = ("machines", "answers", "details", "options", "cables", "sources")

@@ -81,6 +81,7 @@ column.decision: {en: "Decision", ja: "検討事項"}
 column.option: {en: "Option", ja: "選択肢"}
 column.consequence: {en: "Consequence", ja: "影響"}
 column.order: {en: "Change to the order", ja: "調達品の増減"}
+column.details: {en: Details, ja: 内容}
 column.confirm: {en: "To confirm", ja: "確認する内容"}
 order.labelled: {en: "Change to the order: {order}.", ja: "調達品の増減: {order}。"}
 order.open: {en: not calculated, ja: 未算出}

@@ -14,6 +14,7 @@ section.variants: {en: "Designs compared", ja: "構成案の比較"}
 section.order: {en: Order list, ja: 調達品}
 section.alternatives: {en: "Settings not taken", ja: "採用しなかった設定"}
 section.scope: {en: What the design covers, ja: 対象システム}
+section.decisions-in-full: {en: Details of the decisions, ja: 判断事項の詳細}
 section.fixes: {en: Findings and their fixes, ja: 指摘事項と対策の詳細}
 section.refused: {en: What cannot be built as specified, ja: 指定どおりに構成できない項目}
 section.preparations: {en: To arrange beforehand, ja: 事前に手配する事項}

@@ -1,4 +1,4 @@
-"""Page one: the main risks, the decisions made and the open ones. Also the lapsed answers."""
+"""Page one: the decisions made and the open ones. Also their long texts, and the lapsed answers."""
 
 from __future__ import annotations
 
@@ -12,17 +12,12 @@ from documents.chapters.decisions import (
     option_column_headings,
     section_with_details,
 )
-from documents.chapters.page_one.titles import heading_or_bold_title, titled_table
+from documents.chapters.page_one.titles import titled_table
 from documents.writing.context import Context
-from documents.writing.markdown import bullets, escape, prose
+from documents.writing.markdown import escape
+from documents.writing.outline import Section
 from knowledge.briefing.answers.agreement import is_only_to_confirm
 from knowledge.briefing.answers.findings import State, findings_of
-from knowledge.briefing.answers.page_one_risks import (
-    ENDING_SUPPORT,
-    NO_SPARE_HOST,
-    risks_for_page_one,
-    sites_that_stop_others,
-)
 from knowledge.briefing.answers.replies import (
     NumberedDecision,
     numbered_decisions,
@@ -34,25 +29,15 @@ from knowledge.briefing.approval.signed_decisions import (
     state_of_decision,
 )
 from knowledge.briefing.briefing import briefing_of
-from knowledge.briefing.emphasis.preparations import ending_guest_support
-from knowledge.briefing.failures.remaining_risks import RemainingRisk
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.answered_conditions import condition_topic
 from knowledge.estate.assessment.provisos import Proviso
-from knowledge.estate.assessment.risks import Risk
-from knowledge.text.briefing.preparations import preparation_text
 from knowledge.text.briefing.replies import reply_answer_label, reply_subject
-from knowledge.text.briefing.risks import (
-    end_of_support_texts,
-    remaining_risk_subjects,
-    remaining_risk_title,
-    shared_remedy_sentences,
-)
 from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
 from knowledge.text.search.customer_decisions import DecisionText, listed_decision_text
+from knowledge.text.sentences import count_fitting_in_cell, split_into_sentences
 
 _BLANK = "–"
-_OF_PLAN = "plan.options"
 _MADE, _LEFT_OPEN = "own_words.made", "own_words.left-open"
 
 
@@ -63,46 +48,69 @@ class _Row(NamedTuple):
     remark: str = ""
 
 
-def main_risks_list(context: Context) -> Iterator[str]:
-    """Yield the names of the grave risks that no decision is about."""
-    advice, language = context.advice, context.language
-    lines = [_main_risk_text(context, risk) for risk in risks_for_page_one(advice)]
-    lines += (
-        escape(preparation_text(context.blueprint, ending, language))
-        for ending in ending_guest_support(advice)
-    )
-    lines += (
-        context.text(
-            "deciding.stops-others.providers" if needed.providers else "deciding.stops-others",
-            site=escape(needed.site),
-            whom=context.display_names(needed.workloads),
-            providers=context.display_names(needed.providers),
-        )
-        for needed in sites_that_stop_others(advice)
-    )
-    if lines:
-        yield heading_or_bold_title(context, "front_page.risks")
-        yield bullets(lines)
+class _Table(NamedTuple):
+    """A table of decisions, with the headings after that of the first column."""
 
-
-def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
-    advice, language = context.advice, context.language
-    details: list[str] = []
-    if isinstance(risk.cause, Risk) and risk.kind in ENDING_SUPPORT:
-        details += end_of_support_texts(advice, [risk.cause], language)
-    elif isinstance(risk.cause, Risk) and risk.kind == NO_SPARE_HOST:
-        details += shared_remedy_sentences(advice, risk.cause, language)
-    text = context.text(
-        "deciding.main-risk.detailed" if details else "deciding.main-risk",
-        what=prose(remaining_risk_title(advice, risk, language)),
-        whom=escape(remaining_risk_subjects(advice, risk, language)),
-        details=context.join_sentences(map(prose, details)),
-    )
-    return context.with_section_reference(text, "risks")
+    title: str
+    columns: Sequence[str]
+    rows: Sequence[_Row]
 
 
 def customer_decision_tables(context: Context) -> Iterator[str]:
     """Yield the tables of the decisions made and of the open ones; if signed, as they were then."""
+    tables = [*_tables_of_page_one(context)]
+    for table in tables:
+        rows = [_with_short_cells(context, row) for row in table.rows]
+        yield from _written(context, table._replace(rows=rows), level=3)
+    is_signed = decisions_as_signed(context) is not None
+    if is_signed and not context.advice.design.signed[-1].decided:
+        has_open_ones = any(
+            table.rows for table in tables if table.title not in (_MADE, _LEFT_OPEN)
+        )
+        if has_open_ones or briefing_of(context.advice).conditions:
+            yield context.text("approval.not-recorded")
+
+
+def _with_short_cells(context: Context, row: _Row) -> _Row:
+    subject, *cells = row.cells
+    return row._replace(cells=[subject, *(_short_cell(context, cell) for cell in cells)])
+
+
+def _short_cell(context: Context, cell: str) -> str:
+    language = context.language
+    first, *others = split_into_sentences(cell, language) or [cell]
+    if count_fitting_in_cell([first, *others], language) > len(others):
+        return cell
+    pointer = context.text("plan.rest", number=context.section_number(IN_FULL.key))
+    count = count_fitting_in_cell([f"{first} {pointer}", *others], language)
+    return context.join_sentences([first, *others[: count - 1], pointer])
+
+
+def _long_texts(context: Context) -> Iterator[list[str]]:
+    """Yield the subject, the option if there is one, and the whole text of each shortened cell."""
+    subject = ""
+    for row in (row for table in _tables_of_page_one(context) for row in table.rows):
+        subject = row.cells[0].strip() or subject
+        for place, cell in enumerate(row.cells[1:], 1):
+            if _short_cell(context, cell) != cell:
+                yield [subject, context.join_sentences([*row.cells[1:place][:1], cell])]
+
+
+def _long_texts_table(context: Context) -> Iterator[str]:
+    head = context.column_headings("decision", "details", area="deciding")
+    title = context.text(f"rationale.section.{IN_FULL.key}")
+    yield from context.table_with_caption(title, head, _long_texts(context))
+
+
+def _has_long_texts(context: Context) -> bool:
+    # The footnotes of the document are numbered as they are written, so this takes another one.
+    return any(_long_texts(Context(context.advice, context.language)))
+
+
+IN_FULL = Section("decisions-in-full", _long_texts_table, _has_long_texts)
+
+
+def _tables_of_page_one(context: Context) -> Iterator[_Table]:
     as_signed = decisions_as_signed(context)
     signed = {decision.id: decision for decision in as_signed or ()}
     # A finding has its row above, unless today's advisor sees it otherwise than the signer did.
@@ -124,17 +132,14 @@ def customer_decision_tables(context: Context) -> Iterator[str]:
     made, left, raised = (by_state.get(state, []) for state in DecisionState)
     rows = [_made_decision_row(context, text, signed.get(text.numbered.id)) for text in made]
     head = context.column_headings("decided", "our-advice", area="front_page")
-    yield from _table(context, _MADE, head, [*rows, *gone.get(DecisionState.MADE, ())])
-    yield from _options_table(
+    yield _Table(_MADE, head, [*rows, *gone.get(DecisionState.MADE, ())])
+    yield _options_table(
         context, _LEFT_OPEN, left, gone.get(DecisionState.LEFT_OPEN_AT_APPROVAL, [])
     )
     if is_recorded:
-        yield from _options_table(context, "approval.raised-since", raised)
+        yield _options_table(context, "approval.raised-since", raised)
     else:
         yield from _tables_before_ordering(context, raised)
-    is_older_signature = as_signed is not None and not is_recorded
-    if is_older_signature and (raised or briefing_of(context.advice).conditions):
-        yield context.text("approval.not-recorded")
 
 
 def _texts_of(context: Context, is_shown: Callable[[NumberedDecision], bool]) -> list[DecisionText]:
@@ -153,17 +158,17 @@ def options_of_plan_table(context: Context) -> Iterator[str]:
         if finding.is_required or finding.improvement
     }
     shown = _texts_of(context, lambda numbered: numbered.id in ids)
-    yield from _options_table(context, _OF_PLAN, shown)
+    yield from _written(context, _options_table(context, "plan.options", shown), level=4)
     if any(
         option.choice.earlier_steps and option.order for text in shown for option in text.choices
     ):
         yield context.text("plan.in-order")
 
 
-def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[str]:
+def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[_Table]:
     """Yield the open decisions with their options, and then one row for each condition."""
     groups = group_by_key((is_only_to_confirm(text.numbered), text) for text in texts)
-    yield from _options_table(context, "front_page.decisions", groups.get(False, []))
+    yield _options_table(context, "front_page.decisions", groups.get(False, []))
     rows = [
         _Row(
             [
@@ -174,9 +179,7 @@ def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> 
         )
         for text in groups.get(True, ())
     ]
-    yield from _table(
-        context, "deciding.to-confirm", [context.text("deciding.column.confirm")], rows
-    )
+    yield _Table("deciding.to-confirm", [context.text("deciding.column.confirm")], rows)
 
 
 def _what_to_confirm(context: Context, text: DecisionText) -> str:
@@ -190,15 +193,15 @@ def _what_to_confirm(context: Context, text: DecisionText) -> str:
 
 def _options_table(
     context: Context, title: str, texts: Sequence[DecisionText], further_rows: Sequence[_Row] = ()
-) -> Iterator[str]:
-    """Yield a row for each option. A decision is named in the first of its rows."""
+) -> _Table:
+    """Return a row for each option. A decision is named in the first of its rows."""
     rows = []
     for text in texts:
         first, *others = (option_cells(context, text, choice) for choice in text.choices)
         rows.append(_Row([_subject_cell(context, text), *first], text.numbered.reply.remark))
         if not is_only_to_confirm(text.numbered):
             rows += (_Row([" ", *cells]) for cells in others)
-    return _table(context, title, option_column_headings(context), [*rows, *further_rows])
+    return _Table(title, option_column_headings(context), [*rows, *further_rows])
 
 
 def _subject_cell(context: Context, text: DecisionText) -> str:
@@ -226,17 +229,15 @@ def _row_no_longer_raised(context: Context, signed: SignedDecision) -> _Row:
     return _Row([escape(signed_subject(signed, context.language)), *cells], signed.reply.remark)
 
 
-def _table(
-    context: Context, title: str, columns: Sequence[str], rows: Sequence[_Row]
-) -> Iterator[str]:
+def _written(context: Context, table: _Table, *, level: int) -> Iterator[str]:
     """Yield a table of decisions unless it is empty, with their remarks if there are any."""
-    head = [context.text("deciding.column.decision"), *columns]
-    cells = [[*row.cells] for row in rows]
-    if any(row.remark for row in rows):
+    head = [context.text("deciding.column.decision"), *table.columns]
+    cells = [[*row.cells] for row in table.rows]
+    if any(row.remark for row in table.rows):
         head.append(context.text("own_words.column.remark"))
-        cells = [[*row.cells, escape(row.remark) or _BLANK] for row in rows]
-    if rows:
-        yield from titled_table(context, title, head, cells, level=4 if title == _OF_PLAN else 3)
+        cells = [[*row.cells, escape(row.remark) or _BLANK] for row in table.rows]
+    if cells:
+        yield from titled_table(context, table.title, head, cells, level=level)
 
 
 def lapsed_answers_table(context: Context) -> Iterator[str]:

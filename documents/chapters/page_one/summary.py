@@ -11,6 +11,7 @@ from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, plan, planned_changes, requirements
 from documents.chapters.page_one.copy_remarks import remarks_on_copies
+from documents.chapters.page_one.main_risks import main_risks_list
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.chapters.page_one.topology import fenced_mermaid_flowchart
 from documents.writing.context import Context
@@ -74,7 +75,7 @@ def page_one_blocks(context: Context) -> Iterator[str]:
     if not plan_with_accepted_misses(context.advice):
         yield from requirements.missed_requirements_table(context)
     yield from _work_and_purchases(context)
-    yield from decision_tables.main_risks_list(context)
+    yield from main_risks_list(context)
     yield from decision_tables.customer_decision_tables(context)
 
 

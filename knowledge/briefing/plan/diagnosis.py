@@ -135,10 +135,12 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
     first_rows = (evidence.rows[0] for evidence in shown if evidence.rows[0].measure in TIMES)
     recoveries = {step.reason for row in first_rows for step in (row, *row.chain)}
     has_figures = any(_is_lack_of_size(evidence.rows[0]) for evidence in shown)
+    is_size_first = bool(shown) and _is_lack_of_size(shown[0].rows[0])
     alike = group_by_key(
         (_kind_of_miss(evidence.rows[0]), evidence)
         for evidence in shown
         if not (has_figures and evidence.rows[0].workload and is_shortage(evidence.rows[0]))
+        if not (is_size_first and evidence.rows[0].measure in TIMES)
         if evidence.rows[0].measure in TIMES or evidence.rows[0].reason not in recoveries
         if not all(_follows_refusal(evidence.blueprint, row, refused) for row in evidence.rows)
     )

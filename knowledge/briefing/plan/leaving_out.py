@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from facts.design import Design
+from facts.question_bank import NO_LIMIT, Value
 from facts.sections.chosen_answers import PROPOSED
 from facts.versions.recorded_choices import owners_by_address
 from facts.versions.withdrawal import without_choice
@@ -22,6 +23,9 @@ from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy
 from knowledge.briefing.plan.causes import causes_of, is_shortage_of_site_or_link, missed_decision
 from knowledge.briefing.plan.model import Plan
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.changes import Point, answer_at
+from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.differences import difference_between
 from knowledge.search.proposals.variants import stated_design, trial_with_proposals
 from knowledge.search.trials import trial_as_it_stands
@@ -85,8 +89,24 @@ def net_change(before: Advice, after: Advice, causes: Sequence[Refused | Missed]
     remedies = [Remedy(rows, None)] if rows else []
     fix = Choice(
         "",
-        changes=tuple((point, answer.value) for point, answer in answers.items()),
+        changes=tuple(
+            (point, answer.value)
+            for point, answer in answers.items()
+            if not _asks_for_more(before, point, answer.value)
+        ),
         remedies=tuple(remedies),
         narrowed_sites=() if gone else sites_narrowed_to_building_loss(*results),
     )
     return tried_fix(fix, missed_decision(before, remedies), before, after)
+
+
+def _asks_for_more(before: Advice, point: Point, value: Value | None) -> bool:
+    """Tell whether a requirement is added, as for a controller that a recovery needs."""
+    if point.question_definition.change != "requirement":
+        return False
+    if not is_recovery_target(point):
+        return value == "yes"
+    is_known = point.label in blueprint_of(before).workloads
+    was = answer_at(before, point).value if is_known else None
+    is_limit = isinstance(value, int) and value != NO_LIMIT
+    return is_limit and not (isinstance(was, int) and NO_LIMIT != was < int(value or 0))

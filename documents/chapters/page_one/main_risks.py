@@ -1,0 +1,63 @@
+"""Page one: the main risks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from documents.chapters.page_one.titles import heading_or_bold_title
+from documents.writing.context import Context
+from documents.writing.markdown import bullets, escape, prose
+from knowledge.briefing.answers.page_one_risks import (
+    ENDING_SUPPORT,
+    NO_SPARE_HOST,
+    risks_for_page_one,
+    sites_that_stop_others,
+)
+from knowledge.briefing.emphasis.preparations import ending_guest_support
+from knowledge.briefing.failures.remaining_risks import RemainingRisk
+from knowledge.estate.assessment.risks import Risk
+from knowledge.text.briefing.preparations import preparation_text
+from knowledge.text.briefing.risks import (
+    end_of_support_texts,
+    remaining_risk_subjects,
+    remaining_risk_title,
+    shared_remedy_sentences,
+)
+
+
+def main_risks_list(context: Context) -> Iterator[str]:
+    """Yield the names of the grave risks that no decision is about."""
+    advice, language = context.advice, context.language
+    lines = [_main_risk_text(context, risk) for risk in risks_for_page_one(advice)]
+    lines += (
+        escape(preparation_text(context.blueprint, ending, language))
+        for ending in ending_guest_support(advice)
+    )
+    lines += (
+        context.text(
+            "deciding.stops-others.providers" if needed.providers else "deciding.stops-others",
+            site=escape(needed.site),
+            whom=context.display_names(needed.workloads),
+            providers=context.display_names(needed.providers),
+        )
+        for needed in sites_that_stop_others(advice)
+    )
+    if lines:
+        yield heading_or_bold_title(context, "front_page.risks")
+        yield bullets(lines)
+
+
+def _main_risk_text(context: Context, risk: RemainingRisk) -> str:
+    advice, language = context.advice, context.language
+    details: list[str] = []
+    if isinstance(risk.cause, Risk) and risk.kind in ENDING_SUPPORT:
+        details += end_of_support_texts(advice, [risk.cause], language)
+    elif isinstance(risk.cause, Risk) and risk.kind == NO_SPARE_HOST:
+        details += shared_remedy_sentences(advice, risk.cause, language)
+    text = context.text(
+        "deciding.main-risk.detailed" if details else "deciding.main-risk",
+        what=prose(remaining_risk_title(advice, risk, language)),
+        whom=escape(remaining_risk_subjects(advice, risk, language)),
+        details=context.join_sentences(map(prose, details)),
+    )
+    return context.with_section_reference(text, "risks")
