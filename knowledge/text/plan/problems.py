@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from itertools import chain
 
 from facts.design import Design
 from facts.files.disk_space import terabytes_if_round_figure
@@ -64,13 +65,20 @@ def problem_title(problem: Problem, language: str) -> str:
 
 def problem_sentences(problem: Problem, language: str) -> Iterator[SourcedText]:
     """Yield what is wrong and why, the most telling first."""
-    for place, symptom in enumerate(problem.symptoms):
-        if isinstance(symptom, Refusal):
-            yield from _refusal_sentences(problem.raised_in.design, symptom, language)
-        else:
-            yield from _miss_sentences(symptom, language, with_reason=not problem.barriers)
-        if not place:
-            yield from _explanations(problem, language)
+    design = problem.raised_in.design
+    refusals = [
+        [*_refusal_sentences(design, symptom, language)]
+        for symptom in problem.symptoms
+        if isinstance(symptom, Refusal)
+    ]
+    yield from (sentences[0] for sentences in refusals)  # a full cell drops only their reasons
+    yield from (reason for sentences in refusals for reason in sentences[1:])
+    misses = [
+        _miss_sentences(symptom, language, with_reason=not problem.barriers)
+        for symptom in problem.symptoms
+        if isinstance(symptom, Evidence)
+    ]
+    yield from chain(*misses[:1], _explanations(problem, language), *misses[1:])
 
 
 def _explanations(problem: Problem, language: str) -> Iterator[SourcedText]:
@@ -78,7 +86,8 @@ def _explanations(problem: Problem, language: str) -> Iterator[SourcedText]:
         yield SourcedText(phrase("plan.new-shortage", language))
     for barrier, record in problem.barriers.items():
         yield SourcedText(phrase(f"plan.barrier.{barrier}", language), record)
-    if problem.barriers and isinstance(first := problem.symptoms[0], Evidence):
+    first = next(iter(problem.symptoms), None)
+    if problem.barriers and isinstance(first, Evidence):
         barred = barred_join_sentences(problem.raised_in.design, first.rows[0], language, None)
         yield from map(SourcedText, barred)
 

@@ -1,0 +1,234 @@
+"""What we found stays in the document: after applying, accepting and signing (property 11)."""
+
+import io
+import random
+import re
+import zipfile
+
+import pytest
+from pptx import Presentation
+
+from diagrams.views import cached_picture_of_advice
+from documents.handover.slides.deck import slide_deck_pptx
+from documents.handover.word.rationale import rationale_docx
+from facts.design_file import parse, write
+from hyperv_ha_advisor import assess, choose, report
+from knowledge.briefing.answers.choosing import design_with_plan
+from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.replies import numbered_decisions
+from tests.support.jobs.findings import assert_findings_stay, findings_told, ids_by_number
+from tests.support.jobs.plans import HEALTH_CHECK, after_plan, faulty, reopened
+from tests.support.jobs.signing import signed_and_reopened
+from tests.support.outputs.rationale import chapter, rows, tables
+
+EXISTING = (
+    "standing: yes, host_release: 2022, host_count: 3, host_cores: 32, volume_gb: 20000, "
+    "shared_storage: {fc-san: yes}, local_controller: outside"
+)
+SMALL = "processors: 2, disk_gb: 100, tolerated: {outage: 1 h}"
+
+
+def design_of(*workloads, site="host_installed_memory: 256", more=""):
+    lines = "".join(f"\n  - {{site: Mill, {workload}}}" for workload in workloads)
+    text = f"schema: 1\nas_of: 2027-01-03\nsites:\n  - {{name: Mill, {EXISTING}, {site}}}{more}"
+    return parse(f"{text}\nworkloads:{lines}").design
+
+
+def two_faults():
+    """Two hosts of 64 GB cannot hold 144, and support for the guest OS of Tills has ended."""
+    return design_of(
+        f"name: Apps, product: other, instances: 8, memory: 16, {SMALL}",
+        f"name: Tills, product: other, guest_system: 2012R2, instances: 2, memory: 8, {SMALL}",
+        site="host_installed_memory: 64",
+    )
+
+
+def edited(design, old, new):
+    text = write(design)
+    assert old in text
+    return parse(text.replace(old, new)).design
+
+
+def page_one(result, language="en"):
+    return re.split(r"\n## ", report(result, language))[1]
+
+
+def findings(result):
+    return rows(page_one(result), "No.", "Problem")
+
+
+def opening(result):
+    return next(line for line in page_one(result).splitlines() if line.startswith("**"))
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize(
+    "stem",
+    [
+        *(HEALTH_CHECK, "clinic", "near-sites", "files-without-loss", "slow-link-to-osaka"),
+        *(
+            pytest.param(stem, marks=pytest.mark.slow)
+            for stem in ("factory", "office", "retailer", "no-second-site", "database-without-loss")
+        ),
+    ],
+)
+def test_the_rows_stay_after_apply_all(stem):
+    draft = assess(faulty(stem)).advice
+    applied = reopened(design_with_plan(draft))
+    assert findings_told(draft)
+    assert_findings_stay(draft, applied.advice)
+    for result in (assess(faulty(stem)), applied):
+        cells = (cell for table in tables(page_one(result)) for row in table for cell in row)
+        assert max(len(cell.split()) for cell in cells) <= 40
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("seed", range(3))
+def test_the_rows_keep_their_numbers_in_whatever_order_they_are_taken(seed):
+    result = assess(faulty(HEALTH_CHECK))
+    told = [*findings_told(result.advice).values()]
+    for number in random.Random(seed).sample(range(1, len(told) + 1), len(told)):
+        result = reopened(
+            choose(result.advice.design, ids_by_number(result.advice)[number], "cure")
+        )
+        assert [*findings_told(result.advice).values()] == told
+
+
+def test_an_upgrade_keeps_its_problem_its_caveat_and_the_present_release():
+    signed = assess(signed_and_reopened(after_plan(two_faults()).advice))
+    upgrade, memory = findings(signed)
+    assert "Support has ended for Windows Server 2012 R2" in upgrade["Problem"]
+    assert "The order excludes this work" in upgrade["Change"]
+    assert "needs 144" in memory["Problem"]
+    assert [upgrade["Decided"], memory["Decided"]] == ["yes", "yes"]
+    text = report(signed, appendices=True)
+    assert "To change" not in text
+    assert not rows(text, "Decision", "Our advice")
+    (old,) = (row for row in rows(text, "Operating system") if "2012 R2" in row["Operating system"])
+    assert old["Operating system"] == "Windows Server 2012 R2 → 2022 (planned)"
+    assert [*old.values()][-1].startswith("Ended")
+    assert text.count("Windows Server 2012 R2 → 2022 (planned)") > 1, "the list of VMs has it too"
+
+
+@pytest.mark.parametrize("language", ["en", "ja"])
+def test_word_and_the_slides_have_the_table(language):
+    advice = after_plan(two_faults()).advice
+    slides = Presentation(io.BytesIO(slide_deck_pptx(advice, language))).slides
+    frames = (shape for slide in slides for shape in slide.shapes if shape.has_table)
+    cells = {cell.text for frame in frames for cell in frame.table.iter_cells()}
+    with zipfile.ZipFile(io.BytesIO(rationale_docx(advice, language, drawings={}))) as archive:
+        word = re.sub(r"<[^>]+>| \[\d+\]", "", archive.read("word/document.xml").decode())
+    told = findings_told(advice, language).values()
+    assert len(told) == 2
+    for _, problem, change in told:
+        assert {problem, change} <= cells
+        assert change in word.replace("\N{NO-BREAK SPACE}", " ")
+
+
+@pytest.mark.parametrize(
+    ("releases", "takes_new_vms"),
+    [
+        ("product_release: 2016, guest_system: 2016", True),
+        ("product_release: 2019, guest_system: 2022", False),
+    ],
+)
+def test_exchange_moves_to_new_vms_unless_its_os_can_stay(releases, takes_new_vms):
+    mail = f"name: Mail, product: exchange, {releases}, memory: 128, {SMALL}"
+    (row,) = findings(after_plan(design_of(mail)))
+    assert ("New VMs replace the old ones" in row["Change"]) == takes_new_vms
+    assert "order excludes" in row["Change"]
+
+
+def test_a_typed_upgrade_has_the_caveat_too():
+    planned = "guest_system: 2012R2, planned: {guest_system: 2022}"
+    result = assess(design_of(f"name: Tills, product: other, {planned}, memory: 8, {SMALL}"))
+    assert "The order excludes this work" in chapter(page_one(result), "To change")
+
+
+def test_an_accepted_miss_is_named_in_the_opening_and_keeps_its_row():
+    design = two_faults()
+    upgrade, memory = (
+        ids_by_number(assess(design).advice)[1],
+        ids_by_number(assess(design).advice)[2],
+    )
+    design = choose(choose(design, upgrade, "accept", remark="Retired in March."), memory, "cure")
+    result = reopened(design)
+    assert "the risk of No. 1 was accepted" in opening(result)
+    assert "once change 2 is made" in opening(result)
+    assert result.to_dict()["status"] != "met"
+    accepted, taken = findings(result)
+    assert accepted["Decided"] == "No: the risk is accepted. “Retired in March.”"
+    assert "2012 R2 → 2022" in accepted["Change"]
+    assert taken["Decided"] == "yes"
+
+
+def test_a_draft_has_the_order_with_its_changes_and_a_signed_version_the_signed_one():
+    draft = assess(two_faults())
+    assert "memory" in chapter(page_one(draft), "To buy, with these changes").lower()
+    signed = assess(signed_and_reopened(draft.advice))
+    bought = chapter(page_one(signed), "To buy")
+    assert "memory" not in bought.lower()
+    assert "not approved" in bought
+    assert {row["Decided"] for row in findings(signed)} == {"open, not approved"}
+    assert findings_told(signed.advice) == findings_told(draft.advice)
+
+
+def test_a_fix_that_has_become_needless_stays_until_it_is_taken_back():
+    design = edited(after_plan(two_faults()).advice.design, "instances: 8", "instances: 2")
+    result = assess(design)
+    upgrade, memory = findings(result)
+    assert (upgrade["Decided"], memory["Decided"]) == (
+        "yes",
+        "Yes. We now recommend: Take this change back.",
+    )
+    assert "memory" in chapter(page_one(result), "To buy").lower()
+    withdrawn = reopened(choose(design, ids_by_number(result.advice)[2], "withdraw"))
+    assert withdrawn.advice.design.site("Mill").answers["host_installed_memory"] == 64
+    assert len(findings(withdrawn)) == 1
+
+
+def test_a_fix_that_has_become_too_large_names_the_size_of_today():
+    def with_vms(count):
+        apps = f"name: Apps, product: other, instances: {count}, memory: 16, {SMALL}"
+        return design_of(apps, site="host_installed_memory: 64")
+
+    (fresh,) = findings(assess(with_vms(9)))
+    design = edited(after_plan(with_vms(30)).advice.design, "instances: 30", "instances: 9")
+    result = assess(design)
+    (row,) = findings(result)
+    assert row["Change"] != fresh["Recommended change"]
+    assert row["Decided"] == f"Yes. We now recommend: {fresh['Recommended change']}"
+    numbered = numbered_decisions(result.advice)[0]
+    advised = options_of(result.advice, numbered)[0]
+    assert advised.is_recommended
+    (row,) = findings(reopened(choose(design, numbered.id, advised.id)))
+    assert (row["Change"], row["Decided"]) == (fresh["Recommended change"], "yes")
+
+
+def test_a_part_that_is_enlarged_twice_has_one_row():
+    def with_vms(count):
+        apps = f"name: Apps, product: other, instances: {count}, memory: 16, {SMALL}"
+        return design_of(apps, site="host_installed_memory: 64")
+
+    grown = edited(after_plan(with_vms(9)).advice.design, "instances: 9", "instances: 30")
+    (row,) = findings(after_plan(grown))
+    (fresh,) = findings(assess(with_vms(30)))
+    assert (row["Problem"], row["Change"]) == (fresh["Problem"], fresh["Recommended change"])
+
+
+def test_a_row_has_its_own_symptom_and_not_that_of_an_earlier_row():
+    barn = "\n  - {name: Barn, role: dr, standing: yes, host_release: 2019, host_count: 1, "
+    barn += "host_installed_memory: 32, local_controller: outside}"
+    orders = "name: Orders, product: other, guest_system: 2019, memory: 40, processors: 2, "
+    orders += "disk_gb: 100, survive: {site: yes}, disaster: {outage: 4 h, loss: 1 h}"
+    memory, release = findings(assess(design_of(orders, more=barn)))
+    assert "GB" in memory["Problem"]
+    assert "older hosts" in release["Problem"]
+    assert "2019 → 2022" in release["Recommended change"]
+
+
+def test_the_heading_of_the_diagram_names_the_first_row():
+    result = assess(faulty(HEALTH_CHECK))
+    assert "memory" in findings(result)[0]["Problem"]
+    heading = str(cached_picture_of_advice(result.advice, "en").headline.label)
+    assert heading == "Not met: memory of Depot if a host fails"

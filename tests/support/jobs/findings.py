@@ -1,0 +1,42 @@
+"""Checks on the table of findings, for the tests and the random job."""
+
+from knowledge.briefing.answers.findings import State
+from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.decision_kinds import Unanswered
+from knowledge.text.search.customer_decisions import decision_subject
+from knowledge.text.search.plan import finding_rows
+
+
+def findings_told(advice, language="en"):
+    """The name, problem and change of each row that has a change, by the id of its decision."""
+    return {
+        row.numbered.id: (
+            decision_subject(advice, row.numbered.decision, language),
+            row.problem,
+            row.change,
+        )
+        for row in finding_rows(advice, language)
+        if row.finding.change or row.finding.improvement
+    }
+
+
+def assert_findings_stay(draft, applied):
+    """Property 11: after Apply all, the rows that were open tell the same, in the same order."""
+    was_open = [row.numbered.id for row in finding_rows(draft, "en") if _is_to_take(row)]
+    before, after = findings_told(draft), findings_told(applied)
+    assert [(key, after.get(key)) for key in was_open] == [(key, before[key]) for key in was_open]
+    assert [key for key in after if key in was_open] == was_open, "the rows changed their order"
+    for row in finding_rows(applied, "en"):
+        if row.numbered.id in was_open:
+            assert row.finding.state is State.TAKEN
+            assert not row.revision, f"outdated as soon as it was taken: {row.change}"
+
+
+def _is_to_take(row):
+    has_change = row.finding.change or row.finding.improvement
+    return row.finding.state is State.OPEN and has_change
+
+
+def ids_by_number(advice):
+    listed = (each for each in numbered_decisions(advice))
+    return {each.number: each.id for each in listed if not isinstance(each.decision, Unanswered)}
