@@ -15,6 +15,7 @@ from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape
 from facts.sections.prices import Kind
+from knowledge.briefing.answers.row_decisions import decisions_on_shortages
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.first_copies import long_first_copies
 from knowledge.briefing.load import (
@@ -41,7 +42,6 @@ from knowledge.estate.assessment.utilisation import (
 from knowledge.estate.blueprint.model import Cluster, Event
 from knowledge.estate.blueprint.parts import BLOCK_STORAGE
 from knowledge.estate.capacity.measured_use import format_ratio
-from knowledge.estate.capacity.packing import PACKED
 from knowledge.estate.capacity.site_capacity import planned_vcpus_per_core
 from knowledge.search.sizing_comparison import sizings
 from knowledge.tables.storage_space import GB, GIB, TB
@@ -49,7 +49,6 @@ from knowledge.text.estate.capacity import (
     capacity_case_label,
     coarse_duration_text,
     format_mbps_range,
-    memory_shortage_remedy_text,
 )
 from knowledge.text.estate.machine_sets import join_names_with_and
 from knowledge.text.search.sizing_comparison import (
@@ -88,6 +87,7 @@ def capacity_section(context: Context) -> Iterator[str]:
             has_places=len(clusters) > 1 or bool(lines),
             has_growth=bool(today),
         )
+    yield context.join_sentences(_sentences_pointing_to_changes(context))
     yield context.join_sentences(_sentences_explaining_nearly_full_resources(context, uses))
     if senders := senders_by_growth_on_assumed_change(briefing_of(context.advice)):
         growth = (
@@ -116,6 +116,13 @@ def _load_table(
     head = context.column_headings(*_COLUMNS, use, area="load")[skipped:]
     cells, numeric = (row[skipped:] for row in rows), range(2 - skipped, len(head))
     return context.table_with_caption(context.text("load.title"), head, cells, numeric)
+
+
+def _sentences_pointing_to_changes(context: Context) -> Iterator[str]:
+    """Yield where the plan deals with the shortages. It alone says what to buy."""
+    if numbers := [str(numbered.number) for numbered in decisions_on_shortages(context.advice)]:
+        text = context.text("load.see-plan", numbers=join_names_with_and(numbers, context.language))
+        yield context.with_section_reference(text, "summary")
 
 
 def _long_first_copy_sentences(context: Context) -> Iterator[str]:
@@ -401,11 +408,7 @@ def _capacity_notes_on_cluster(
         memory = case.memory
         fit = memory.worst if memory.worst == memory.best else "between"
         label = escape(capacity_case_label(capacity, case, language))
-        texts = [context.text(f"load.memory.{fit}", case=label)]
-        if remedy := memory_shortage_remedy_text(memory, language):
-            key = "load.remedy.sure" if memory.worst == PACKED else "load.remedy"
-            texts.append(context.text(key, remedy=escape(remedy)))
-        yield context.join_sentences(texts)
+        yield context.text(f"load.memory.{fit}", case=label)
     if capacity.left_out and any(case.memory.needed[1] for case in capacity.cases):
         unsized = machines_without_memory_size(blueprint, capacity.left_out)
         yield context.text(

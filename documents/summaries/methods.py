@@ -162,6 +162,7 @@ def methods_json(advice: Advice, groups: Groups, language: str) -> str:
         {
             "names": list(names),
             "on_excerpt": methods.on_excerpt,
+            "supposes_room": methods.supposes_room,
             "methods": [
                 _method_json_data(methods, method, language)
                 for event in METHODS

@@ -33,6 +33,7 @@ from knowledge.search.comparison.protection import (
     incident_effects_by_workload,
     is_recovery_weaker,
     later_workload_by_earlier_name,
+    losses_to_tell,
     lost_protection,
     method_key,
 )
@@ -99,7 +100,7 @@ class Preview:
     kept: Advice | None
     after: Advice
     losses: tuple[tuple[Loss, ...], ...]
-    """The protection that ``after`` lacks; systems with the same loss are grouped."""
+    """The existing or specified protection that ``after`` lacks, grouped by like losses."""
     standing: PreviewDifference[None, Standing]
     requirements: tuple[PreviewDifference[tuple[Row, ...], JudgedRow], ...]
     methods: tuple[MethodDifferences, ...]
@@ -127,7 +128,7 @@ def preview_change(before: Advice, after: Advice) -> Preview:
         before,
         kept,
         after,
-        losses=group_protection_losses(losses),
+        losses=group_protection_losses(losses_to_tell(before, losses)),
         standing=PreviewDifference(
             None,
             (),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from math import ceil, inf
 
 from knowledge.briefing.briefing import Briefing
@@ -15,7 +15,7 @@ from knowledge.estate.assessment.utilisation import NEARLY_FULL_PERCENT, Usage
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.capacity.measured_use import disk_gb_beyond_planned_space
-from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
+from knowledge.estate.capacity.packing import ANY_ORDER
 from knowledge.estate.capacity.replica_changes import growth_on_assumed_change
 from knowledge.estate.capacity.site_capacity import NOT_STATED, Case, Shortage
 
@@ -80,7 +80,7 @@ def workloads_with_overcommitted_disks(blueprint: Blueprint) -> list[str]:
 def tightest_case_where_memory_may_not_fit(briefing: Briefing, cluster: Cluster) -> Case | None:
     """Return the tightest required case in which the VMs' memory may not fit on the hosts.
 
-    The cure for this case also cures the other cases. Return None if no case is in doubt.
+    Return None if no case is in doubt.
     """
     capacity = briefing.assessment.capacities[cluster.name]
     doubtful = [
@@ -88,14 +88,7 @@ def tightest_case_where_memory_may_not_fit(briefing: Briefing, cluster: Cluster)
         for _, case, _ in required_load_cases(briefing.blueprint, cluster, capacity)
         if case.memory.needed[1] and case.memory.worst not in (ANY_ORDER, NOT_STATED)
     ]
-    if not doubtful:
-        return None
-    case = max(doubtful, key=lambda case: case.memory.per_host)
-    memory = case.memory
-    if cluster.clustered or cluster.undecided or memory.worst != PACKED or not memory.kept_apart:
-        return case
-    # On standalone hosts an operator places the VMs, and a good placement exists.
-    return replace(case, memory=replace(memory, started_by_hand=True, together=()))
+    return max(doubtful, key=lambda case: case.memory.per_host, default=None)
 
 
 def gives_link_barely_enough_speed(briefing: Briefing, change: PlannedChange) -> bool:

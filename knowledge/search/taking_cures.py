@@ -9,7 +9,12 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.search.candidate_methods import TRIAL_SITE
 from knowledge.search.changes import Change, design_with_changes
-from knowledge.search.comparison.protection import Loss, lost_protection, sites_giving_up_cluster
+from knowledge.search.comparison.protection import (
+    Loss,
+    losses_to_tell,
+    lost_protection,
+    sites_giving_up_cluster,
+)
 from knowledge.search.cures import Cure
 from knowledge.search.fix_ranking import flaws_of, orders_less
 from knowledge.search.kept_facts import (
@@ -50,8 +55,10 @@ def rows_still_missed(advice: Advice, rows: Sequence[Row]) -> tuple[Row, ...]:
 def protection_lost_by_cure(advice: Advice, row: Row, cure: Cure) -> tuple[Loss, ...]:
     """Return the protection that systems lose by a cure."""
     if cure.method and not cure.changes:
-        return lost_protection(advice, cure.method.advice)
-    return lost_protection(advice, _apply_cure(advice, [row], cure, cure.changes, TRIAL_SITE))
+        after = cure.method.advice
+    else:
+        after = _apply_cure(advice, [row], cure, cure.changes, TRIAL_SITE)
+    return losses_to_tell(advice, lost_protection(advice, after))
 
 
 def _apply_cure(

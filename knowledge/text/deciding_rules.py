@@ -93,7 +93,11 @@ def explain_system_method(table: MethodTable, event: Event, language: str) -> Wh
         reason = phrase(f"deciding_rules.{'none-holds' if is_asked else 'none-needed'}", language)
         return WhyText(headline, reason, "", rules)
     reason = method_row_texts(chosen, language).reason
-    slow = outage_row_missed_by_restart(methods) if chosen.is_viable else None
+    slow = (
+        outage_row_missed_by_restart(methods)
+        if chosen.is_viable and not chosen.miss_without_room
+        else None
+    )
     if slow and slow.achieved and slow.required is not None:
         span, limit = (
             duration_range_text(slow.achieved, language),

@@ -13,9 +13,6 @@ fit.between: {en: "{worst} at worst; {best} at best", ja: "最悪の場合は{wo
 at-site: {en: "memory at {site}: {fit}", ja: "{site}のメモリ: {fit}"}
 range: {en: "{least} to {most}", ja: "{least}～{most}"}
 more: {en: "{names} and {n} more", ja: "{names}、ほか {n} 件"}
-would-do: {en: "add {hosts} more of these hosts, or raise the memory for VMs to {memory} GB on each host", ja: "同じ容量のホスト {hosts} 台の追加、または各ホストの仮想マシン用メモリの {memory} GB への増設"}
-memory-would-do: {en: "raise the memory for VMs to {memory} GB on each host", ja: "各ホストの仮想マシン用メモリの {memory} GB への増設"}
-higher-is-sure: {en: "{told}; the lower figure is enough only if the VMs are well distributed", ja: "{told} (下限の場合は仮想マシンの配置の調整が必要)"}
 
 bandwidth-assumed: {en: "{speed} (daily change assumed)", ja: "{speed} (変更率は仮定)"}
 first-copy.by-disk: {en: "{time}; better use external media", ja: "{time} (外部メディアでの搬送を推奨)"}

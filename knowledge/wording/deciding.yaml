@@ -64,7 +64,7 @@ main-risk.detailed: {en: "{what}: {whom}. {details}", ja: "{what}: {whom}。{det
 stops-others: {en: "Losing {site} can also stop {whom} elsewhere.", ja: "{site}が被災すると、他サイトの{whom}も停止するおそれがある。"}
 stops-others.providers: {en: "Losing {site} can also stop {whom} elsewhere, through the dependency on {providers}.", ja: "{site}が被災すると、{providers}に依存する他サイトの{whom}も停止するおそれがある。"}
 effect.exchanged.server: {en: "other servers ({cores} cores, {gb} GB)", ja: "サーバーの仕様変更 ({cores} コア、{gb} GB)"}
-effect.exchanged.drive: {en: "other drives ({count} × {gb} GB)", ja: "ドライブの仕様変更 ({gb} GB × {count} 台)"}
+effect.exchanged.storage-system: {en: "another storage system ({name})", ja: "ストレージ装置の変更 ({name})"}
 effect.exchanged.other: {en: "another model", ja: "機種の変更"}
 effect.platform: {en: "{site} then uses {what}.", ja: "{site}は{what}の構成に変わる。"}
 cleared: {en: not specified, ja: 未指定}
@@ -95,6 +95,8 @@ order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}
 order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}
 order.unsized: {en: "{sign} {name} (to be sized)", ja: "{sign} {name} (数量は未定)"}
+order.at: {en: "{item} at {sites}", ja: "{sites}の{item}"}
+order.drive-size: {en: "{name} of {gb} GB", ja: "{gb} GB {name}"}
 order.raised-line: {en: "{sign} WAN link upgrade to {mbps} Mbps", ja: "{sign} 回線の増速 ({mbps} Mbps へ)"}
 order.cancelled: {en: "cancelled: {name}", ja: "取りやめ: {name}"}
 

@@ -47,8 +47,7 @@ memory.packed: {en: "With {case}, the memory is enough only if the VMs are well 
 memory.not-found: {en: "With {case}, the memory is probably not enough: no placement was found that fits.", ja: "{case}では、収まる配置が見つからず、メモリが不足する可能性が高い。"}
 memory.no: {en: "With {case}, the memory is not enough.", ja: "{case}では、メモリが不足する。"}
 memory.between: {en: "With {case}, the memory may not be enough, depending on decisions that are still open.", ja: "{case}では、未定の事項によってはメモリが不足する。"}
-remedy: {en: "To make room, {remedy}.", ja: "対策は、{remedy}である。"}
-remedy.sure: {en: "To be sure, {remedy}.", ja: "確実に収めるための対策は、{remedy}である。"}
+see-plan: {en: "For the shortages, see No. {numbers} in the summary.", ja: "不足への対策は、概要の No. {numbers} に示す。"}
 measured: {en: "Sizing by measured use instead of by allocation changes only the figures {table}.", ja: "算定の基準 (割り当て量、実測値) によって変わるのは、表 {table} の項目だけである。"}
 measured.same: {en: "Sizing by measured use gives the same number of hosts and licences.", ja: 実測値で算定しても、ホストの台数とライセンスは変わらない。}
 packing: {en: "Memory sets the size: its sum would fit on fewer hosts, but the individual VMs do not.", ja: "メモリの合計はより少ないホストに収まるが、個々の仮想マシンを配置できないため、この台数とする。"}

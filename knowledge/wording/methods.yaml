@@ -137,6 +137,11 @@ divides:
 usb:
   en: Every method takes a USB device server on the network, and a replica at another site takes a second device there.
   ja: どの方式でも、ネットワーク上の USB デバイス サーバーが必要である。別のサイトに複製する場合は、そちらにもデバイスを用意する。
+given-room:
+  en: The methods are compared as if the hosts, storage and WAN links were large enough. As specified, they are not.
+  ja: 各方式は、ホスト、ストレージ、回線の容量が足りるものとして比較している。指定された構成では、容量が不足する。
+needs-room.not-met: {en: "The requirement is not met until the shortage of capacity is resolved.", ja: "容量の不足を解消するまでは、要件を満たさない。"}
+needs-room.at-risk: {en: "The requirement is at risk until the shortage of capacity is resolved.", ja: "容量の不足を解消するまでは、要件を満たさないおそれがある。"}
 on-excerpt:
   en: In a design of this size, a method is tried with the workload and what it depends on. Whether the hosts have room for its VMs is checked once it is chosen.
   ja: この規模の設計では、対象のワークロードとその依存先だけで各方式を評価する。追加する仮想マシンがホストに収まるかどうかは、方式を採用した時点で確認する。

@@ -58,6 +58,35 @@ item.arbiter: {en: "Arbiter of the storage", ja: "ストレージのアービタ
 item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 SAN ソフトウェア (ホストの台数)"}
 item.line: {en: "WAN bandwidth for replication", ja: "複製用の回線帯域"}
 item.upgrade: {en: "Upgrade", ja: "増強"}
+thing.backup.isolated: {en: "offline or immutable backup storage", ja: "オフラインまたは変更不可のバックアップ用ストレージ"}
+thing.backup.kept_days: {en: "backup storage for a retention of {value} days", ja: "{value} 日分を保持できるバックアップ用ストレージ"}
+thing.backup.restore_mb_s: {en: "backup storage that restores at {value} MB/s", ja: "{value} MB/s で復元できるバックアップ用ストレージ"}
+thing.offsite.restore_mb_s: {en: "off-site backup storage that restores at {value} MB/s", ja: "{value} MB/s で復元できる遠隔地バックアップ用ストレージ"}
+thing.offsite.backup: {en: "off-site backup storage", ja: "遠隔地バックアップ用ストレージ"}
+thing.offsite.azure: {en: "a subscription for Azure Site Recovery", ja: "Azure Site Recovery のサブスクリプション"}
+thing.offsite.controller: {en: "a VM in Azure for a domain controller", ja: "ドメイン コントローラー用の Azure 仮想マシン"}
+thing.host_processors: {en: "hosts with matching processors", ja: "プロセッサをそろえたホスト"}
+thing.host_partners: {en: "a second host of each processor vendor", ja: "プロセッサのメーカーごとの 2 台目のホスト"}
+thing.shared_storage.fc-san: {en: "shared Fibre Channel storage", ja: "FC-SAN の共有ストレージ"}
+thing.shared_storage.iscsi: {en: "shared iSCSI storage", ja: "iSCSI の共有ストレージ"}
+thing.shared_storage.shared-sas: {en: "shared SAS storage", ja: "共有 SAS ストレージ"}
+thing.shared_storage.smb3: {en: "an SMB 3 file server for the VMs", ja: "仮想マシン用の SMB 3 ファイル サーバー"}
+thing.shared_storage.s2d: {en: "drives for Storage Spaces Direct", ja: "記憶域スペース ダイレクト用のドライブ"}
+thing.shared_storage.virtual-san: {en: "virtual SAN software", ja: "仮想 SAN ソフトウェア"}
+thing.virtual_san.copies: {en: "drives for the copies of the virtual SAN", ja: "仮想 SAN のコピー用のドライブ"}
+thing.persistent_reservation.fc-san: {en: "Fibre Channel storage with SCSI-3 persistent reservations", ja: "SCSI-3 永続予約に対応した FC-SAN ストレージ"}
+thing.persistent_reservation.iscsi: {en: "iSCSI storage with SCSI-3 persistent reservations", ja: "SCSI-3 永続予約に対応した iSCSI ストレージ"}
+thing.persistent_reservation.shared-sas: {en: "SAS storage with SCSI-3 persistent reservations", ja: "SCSI-3 永続予約に対応した共有 SAS ストレージ"}
+thing.places.replication: {en: "the storage systems' option for mirroring", ja: "ストレージ装置の筐体間ミラー機能"}
+thing.vmm: {en: "System Center Virtual Machine Manager", ja: "System Center Virtual Machine Manager"}
+thing.s2d.attachment.pass-through: {en: "a pass-through drive adapter for each host", ja: "各ホストのパススルー接続のドライブ用アダプター"}
+thing.s2d.alike: {en: "drives that make all hosts alike", ja: "全ホストの構成をそろえるためのドライブ"}
+thing.live_migration.rdma: {en: "RDMA network adapters for live migration", ja: "ライブ マイグレーション用の RDMA 対応 NIC"}
+thing.connected: {en: "a WAN link between {sites}", ja: "{sites}の間の回線"}
+thing.round_trip.up-to-1: {en: "a link between {sites} with a round trip of 1 ms at most", ja: "{sites}を結ぶ、往復遅延 1 ms 以下の回線"}
+thing.round_trip.up-to-5: {en: "a link between {sites} with a round trip of 5 ms at most", ja: "{sites}を結ぶ、往復遅延 5 ms 以下の回線"}
+thing.places.round_trip.up-to-1: {en: "a link between the two locations with a round trip of 1 ms at most", ja: "2 つの設置場所を結ぶ、往復遅延 1 ms 以下の回線"}
+thing.places.round_trip.up-to-5: {en: "a link between the two locations with a round trip of 5 ms at most", ja: "2 つの設置場所を結ぶ、往復遅延 5 ms 以下の回線"}
 item.campus-link: {en: "Redundant link between the two locations, for the hosts' Ethernet and the mirroring, as fast as their ports", ja: "2 つの設置場所を結ぶ冗長回線 (ホストのイーサネット通信とミラー用、各ポートと同じ速度)"}
 item.backup-capacity: {en: "Off-site backup capacity", ja: "遠隔地バックアップの容量"}
 item.backup-store: {en: "Backup repository, usable capacity", ja: "バックアップ保存先の実効容量"}
@@ -66,6 +95,7 @@ brief.backup-store: {en: "{n} of backup repository", ja: "バックアップ保�
 buy.unsized.backup-store: {en: "a backup repository", ja: "バックアップ保存先"}
 part.backup-store: {en: "backup repository", ja: "バックアップ保存先"}
 spec.always.backup-store: {en: "estimated usable capacity", ja: "実効容量 (概算)"}
+detail.usable-tb: {en: "{value} TB usable", ja: "実効容量 {value} TB"}
 detail.protected-tb: {en: "for {value} TB of data", ja: "対象データ {value} TB"}
 detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごとに取得"}
 detail.backup-hours.proposed: {en: "a backup every {value} h (proposed)", ja: "{value}時間ごとに取得 (提案)"}

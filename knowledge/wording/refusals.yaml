@@ -18,6 +18,7 @@ idle: {en: "{what}: the preferred option, {option}, does not apply", ja: "{what}
 still-discouraged: {en: "Even if it could be built, it would be discouraged. {said}", ja: "構築できるようにしても、推奨されない。{said}"}
 against: {en: "Reason against “{option}”: {said}", ja: "「{option}」を採用できない理由: {said}"}
 fallback: {en: "The closest option is “{option}” (not met: {missed}).", ja: "次善の選択肢は「{option}」である (満たさない要件: {missed})。"}
+fallback.itself: {en: "No other option comes closer, so it stays in the design (not met: {missed}).", ja: "ほかに適した選択肢がないため、この方式のままとする (満たさない要件: {missed})。"}
 without-parent: {en: "It needs “{parent}”, which this design does not use.", ja: "前提となる「{parent}」を採用していない。"}
 no-cluster: {en: "It needs a host cluster, which is not possible here.", ja: "ホスト クラスターが必要であるが、本構成では構築できない。"}
 no-storage: {en: "The design names no storage that the hosts could share.", ja: "ホスト間で共有できるストレージが指定されていない。"}

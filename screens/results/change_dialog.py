@@ -165,7 +165,7 @@ def _notes_below_preview(preview: Preview) -> list[str]:
 def _show_cancel_and_apply_buttons(
     pending: _PendingOffer, preview: Preview, amend: Callable[[Design], Design | None] | None
 ) -> None:
-    """Show the dialog's buttons. The primary button is the one that keeps the protection."""
+    """Show the dialog's buttons. Where the dialog warns of a loss, the primary one avoids it."""
 
     def apply(design: Design, advice: Advice) -> None:
         amended = amend(design) if amend else design
@@ -184,7 +184,7 @@ def _show_cancel_and_apply_buttons(
             st.button(
                 ui_text("screens.offer.apply-keeping"),
                 key="offer-keep",
-                type="primary",
+                type="primary" if preview.losses else "secondary",
                 on_click=apply,
                 args=(replace(kept.design, proposed={}), kept),
             )

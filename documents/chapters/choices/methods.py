@@ -116,6 +116,9 @@ def site_loss_method_tables(context: Context) -> Iterator[str]:
     tables = _cases_per_compared_product(context, Event.SITE, context.blueprint.workloads)
     for cases in tables:
         yield from _method_comparison_table(context, cases, Event.SITE)
+    yield context.join_sentences(
+        _note_on_room(context, [case for cases in tables for case in cases])
+    )
     if tables and len(context.sites) <= 1:
         yield context.text("why_design.methods.distant")
 
@@ -444,6 +447,7 @@ def _conflict_with_other_method_text(context: Context, method: Method) -> str:
 
 def _notes_on_method_tables(context: Context, cases: Sequence[Case]) -> Iterator[str]:
     """Yield the notes that are needed to read the tables."""
+    yield from _note_on_room(context, cases)
     if context.blueprint.guests_out_of_support & {name for case in cases for name in case.names}:
         yield context.with_section_reference(context.text("why_design.support-of-method"), "risks")
     rows = (method for case in cases for method in case.table.ranked_methods(Event.HOST))
@@ -453,6 +457,11 @@ def _notes_on_method_tables(context: Context, cases: Sequence[Case]) -> Iterator
     compared = (name for case in cases for name in case.names)
     if unknown := [name for name in compared if recoveries[name].cell.outage.worst is None]:
         yield context.text("why_design.times-of-methods", whom=context.display_names(unknown))
+
+
+def _note_on_room(context: Context, cases: Sequence[Case]) -> Iterator[str]:
+    if any(case.table.supposes_room for case in cases):
+        yield context.with_section_reference(context.text("methods.given-room"), "capacity")
 
 
 def _note_why_load_balancing_is_not_compared(context: Context) -> Iterator[str]:

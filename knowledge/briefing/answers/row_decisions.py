@@ -22,6 +22,14 @@ def decision_on_row(advice: Advice, row: Row) -> NumberedDecision | None:
     return next((own for own in numbered_decisions(advice) if own.decision in found), None)
 
 
+def decisions_on_shortages(advice: Advice) -> list[NumberedDecision]:
+    """Return the decisions on hosts, storage and links that are too small, in their order."""
+    rows = (row for row in assessment_of(advice).rows if row.status.is_not_met_or_at_risk)
+    found = (decision_on_row(advice, row) for row in rows if is_shortage(row) and not row.workload)
+    by_number = {numbered.number: numbered for numbered in found if numbered}
+    return [by_number[number] for number in sorted(by_number)]
+
+
 def recommended_fix_for_row(advice: Advice, row: Row) -> Choice | None:
     """Return the last fix of the plan that a missed row needs; None if the plan has none yet."""
     faults = _faults_covering(advice, row)

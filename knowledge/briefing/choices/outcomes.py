@@ -178,7 +178,7 @@ def _cost_change_percent(
 
 
 def _exchanged_items(order: Sequence[Item], earlier: Sequence[Item]) -> Iterator[Item]:
-    """Yield the servers, drives and switches that replace another model at their site."""
+    """Yield the servers, storage systems and switches that replace another model at their site."""
 
     def model(item: Item) -> tuple[object, ...]:
         return item.site, item.kind, item.of, item.cores, item.size_gb
@@ -186,35 +186,31 @@ def _exchanged_items(order: Sequence[Item], earlier: Sequence[Item]) -> Iterator
     old, new = ({*map(model, items)} for items in (earlier, order))
     dropped = {(item.site, item.kind) for item in earlier if model(item) not in new}
     for item in order:
-        is_equipment = item.kind in (Kind.SERVER, Kind.DRIVE, Kind.SWITCH)
+        is_equipment = item.kind in (Kind.SERVER, Kind.STORAGE_SYSTEM, Kind.SWITCH)
         if is_equipment and model(item) not in old and (item.site, item.kind) in dropped:
             yield item
 
 
 def items_beyond(order: Sequence[Item], other: Sequence[Item]) -> Iterator[Item]:
-    """Yield an item for each kind of which ``order`` has more, with the difference as its count."""
-    others = _items_by_kind(other)
-    for key, items in _items_by_kind(order).items():
+    """Yield what ``order`` has more of at each site, with the difference as its count."""
+    others = _items_by_site_and_kind(other)
+    for key, items in _items_by_site_and_kind(order).items():
         more = sum(item.count for item in items) - sum(item.count for item in others.get(key, ()))
-        new, old = ({item.size_gb for item in own} for own in (items, others.get(key, ())))
-        # A number of drives says nothing once their size has changed.
-        is_exchanged = items[0].kind is Kind.DRIVE and bool(new - old and old - new)
-        if more > 0 and not is_exchanged:
+        if more > 0:
             yield replace(items[0], count=more, above_least=0)
 
 
-def _items_by_kind(order: Iterable[Item]) -> dict[tuple[object, ...], list[Item]]:
-    licences = (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE)
-    return group_by_key(
-        (
-            (
-                item.kind,
-                item.of if item.kind in licences else "",
-                item.change if item.kind in (Kind.UPGRADE, Kind.LINE) else None,
-            ),
-            item,
-        )
-        for item in order
+def _items_by_site_and_kind(order: Iterable[Item]) -> dict[tuple[object, ...], list[Item]]:
+    return group_by_key(((item.site, *counted_as(item)), item) for item in order)
+
+
+def counted_as(item: Item) -> tuple[object, ...]:
+    """Return a key that is equal for items that add up. Drives of different sizes do not."""
+    return (
+        item.kind,
+        item.size_gb if item.kind is Kind.DRIVE else 0,
+        item.of if item.kind in (Kind.WINDOWS_LICENCE, Kind.SQL_LICENCE) else "",
+        item.change if item.kind in (Kind.UPGRADE, Kind.LINE) else None,
     )
 
 

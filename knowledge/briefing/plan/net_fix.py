@@ -18,7 +18,7 @@ from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Cluster, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.comparison.protection import Loss, lost_protection, method_key
+from knowledge.search.comparison.protection import Loss, losses_to_tell, lost_protection, method_key
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
@@ -180,9 +180,10 @@ class NetFix:
 
     @property
     def losses(self) -> list[Loss]:
-        """The protection that systems have today, and lose for good by this fix."""
+        """The protection that exists or was specified, and that this fix takes for good."""
         own = lost_protection(self.before, self.after)
         lasting = lost_protection(self._first, self._final) if own else ()
+        lasting = losses_to_tell(self._first, lasting)
         keys = {(loss.was.name, loss.event) for loss in lasting}
         return [loss for loss in own if (loss.was.name, loss.event) in keys]
 

@@ -280,11 +280,18 @@ def _evaluate_with_replies(advice: Advice) -> Assessment:
     return replace(assessment, confirmed_conditions=confirmed, denied_conditions=denied)
 
 
-def recovery_rows_given_room(assessment: Assessment, clusters: frozenset[str]) -> list[Row]:
-    """Return the recoveries if some clusters had room for all VMs, and no link were too slow."""
+def with_failures_given_room(assessment: Assessment, clusters: frozenset[str]) -> Assessment:
+    """Replay the failures as if some clusters had room for all VMs, and no link were too slow.
+
+    The rows stay as they are.
+    """
     estate = replace(assessment._estate, roomy=clusters)
-    trials = tuple(simulate_all_failures(estate, {}))
-    rows = [*Recoveries(estate.blueprint, trials).requirement_rows_except_corruption()]
+    return replace(assessment, _estate=estate, _trials=tuple(simulate_all_failures(estate, {})))
+
+
+def replayed_recovery_rows(assessment: Assessment) -> list[Row]:
+    """Return the required recoveries by the failures of an assessment, whatever its rows say."""
+    rows = [*assessment._recovery_evaluator.requirement_rows_except_corruption()]
     return [*assessment._downgrade_recovery_rows(rows)]
 
 

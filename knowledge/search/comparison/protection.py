@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from math import inf
 
 from facts.design import Design, Entity
+from facts.planned.values import is_known_value
 from facts.question_bank import Value
 from knowledge.advice import Advice
+from knowledge.decisions import OFFSITE
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import Blueprint, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method, is_guest_level_method
+from knowledge.search.candidate_changes import is_shortage
+from knowledge.search.methods.designs import (
+    HOST_CLUSTER,
+    STRETCHED,
+    chosen_method,
+    is_guest_level_method,
+    is_method_chosen_by_user,
+)
 from knowledge.search.proposals.taking import proposed_architecture
 from knowledge.search.proposals.variants import trial_with_proposals
 
@@ -24,6 +34,9 @@ INCIDENTS = {
 }
 """The failures by which the method for each event is compared."""
 _CHOSEN_BY_RULES = ("second_copy", "replica_interval")
+_ON_PLATFORM = ("wishes.platform", "wishes.host_storage", "shared_storage.", "witness.two_places")
+_ON_COPY = ("second_copy.site", "second_copy.other_host", "second_copy.interval", "wishes.replica_")
+_NOTHING = ("no", "none", "nothing", "standalone")
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,15 +84,30 @@ def later_workload_by_earlier_name(before: Blueprint, after: Blueprint) -> dict[
 
 
 def is_recovery_weaker(was: Effect, now: Effect, *, other_method: bool) -> bool:
-    """Tell whether a system that recovered before now comes back in a worse way.
+    """Tell whether a failure from which a system recovered before now ends worse.
 
     With ``other_method``, losing more data counts as worse too.
     """
     if not was.own_way.recovers or now.own_way is Way.OPEN:
         return False
-    if now.own_way.severity_rank > was.own_way.severity_rank:
+    if other_method and was.loss is not None and (now.loss or was.loss)[1] > was.loss[1]:
         return True
-    return other_method and was.loss is not None and (now.loss or was.loss)[1] > was.loss[1]
+    if now.own_way.severity_rank <= was.own_way.severity_rank:
+        return False
+    if not now.own_way.recovers or not (was.outage and now.outage):
+        return True
+    # An operator acts either way, so only the time tells which is better.
+    is_no_slower = was.own_way.is_manual and now.outage[1] <= was.outage[1] < inf
+    return not (is_no_slower or _trades_time_for_required_data(was, now))
+
+
+def _trades_time_for_required_data(was: Effect, now: Effect) -> bool:
+    """Tell whether a method that lost too much data gives way to one that keeps both limits."""
+    missed = was.loss_row
+    if not (missed and missed.status.is_not_met_or_at_risk) or is_shortage(missed):
+        return False
+    keeps_limits = all(row.status.is_met for row in (now.outage_row, now.loss_row) if row)
+    return keeps_limits and bool(was.loss and now.loss and now.loss[1] < was.loss[1])
 
 
 def incident_effects_by_workload(advice: Advice, incident: Incident) -> Mapping[str, Effect]:
@@ -104,6 +132,47 @@ def lost_protection(before: Advice, after: Advice) -> tuple[Loss, ...]:
         for event in INCIDENTS
     )
     return tuple(filter(None, losses))
+
+
+def losses_to_tell(advice: Advice, losses: Iterable[Loss]) -> tuple[Loss, ...]:
+    """Return the losses without those of a method that the advice has merely proposed."""
+    return tuple(
+        loss
+        for loss in losses
+        if not (loss.changes_method and _is_merely_proposed(advice, loss.was, loss.event))
+    )
+
+
+def _is_merely_proposed(advice: Advice, workload: Workload, event: Event) -> bool:
+    """Tell whether a method neither exists, nor was specified, adopted or signed."""
+    design, method = advice.design, chosen_method(workload, event)
+    entity, site = design.workload(workload.name), design.site(workload.site)
+    if design.signed or entity.overrides or is_method_chosen_by_user(design, workload, event):
+        return False
+    in_guests = event is Event.HOST and is_guest_level_method(method)
+    by_product = in_guests or (
+        method != HOST_CLUSTER and workload.copy is not None and workload.copy.is_by_application
+    )
+    proposed = design.proposed.get(f"workload:{workload.name}", {})
+    if by_product and "deployment" in proposed and "deployment" not in entity.adopted:
+        return True
+    if by_product and (len(workload.stated_members) > 1 or _asks_for(entity, ("deployment",))):
+        return False
+    if blueprint_of(advice).clusters[workload.cluster].existing:
+        return False  # nobody is asked whether it runs today, so it may
+    if method in (HOST_CLUSTER, STRETCHED):
+        return not (_asks_for(site, _ON_PLATFORM) or _asks_for(entity, ("wishes.host_layer",)))
+    if method in OFFSITE:
+        return not _asks_for(site, ("offsite.",))
+    return in_guests or not _asks_for(entity, _ON_COPY)
+
+
+def _asks_for(entity: Entity, prefixes: tuple[str, ...]) -> bool:
+    """Tell whether a specified or adopted answer to one of some questions asks for something."""
+    return any(
+        question.startswith(prefixes) and is_known_value(value) and value not in _NOTHING
+        for question, value in {**entity.adopted, **entity.as_specified.stated}.items()
+    )
 
 
 def _protection_losses_of_workload(

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from knowledge.advice import Advice
+from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Event
 from knowledge.search.methods.designs import HOST_CLUSTER, OtherEventHandling, is_guest_level_method
 from knowledge.search.methods.misses import verdict_rank
@@ -29,7 +30,12 @@ _Attempt = Callable[[OtherEventHandling], Method]
 
 
 def site_row_with_conflict(
-    advice: Advice, name: str, beside: Method, chosen: Method, attempt: _Attempt
+    advice: Advice,
+    name: str,
+    beside: Method,
+    chosen: Method,
+    attempt: _Attempt,
+    assess: Callable[[Advice], Assessment],
 ) -> Method:
     """Return the row of a copy, with any conflict with the ``chosen`` method for a host failure.
 
@@ -41,11 +47,15 @@ def site_row_with_conflict(
         # partners that come with a copy add to the host cluster, they do not replace it
         if instead and (instead.id == chosen.id or chosen.id == HOST_CLUSTER):
             return beside
-        needed = need_for_unchosen_method(advice, name, Event.HOST) not in (
+        needed = need_for_unchosen_method(assess(advice), name, Event.HOST) not in (
             Need.NOT_ASKED,
             Need.CURES,
         )
-        if needed and not instead and fails_no_host_failure_requirement(beside):
+        if (
+            needed
+            and not instead
+            and fails_no_host_failure_requirement(assess(beside.advice), beside.name)
+        ):
             instead = beside
         verdict = Verdict.INSUFFICIENT if needed and not instead else beside.verdict
         return replace(beside, verdict=verdict, conflict=Conflict(chosen, instead))

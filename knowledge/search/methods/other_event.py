@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Event
 from knowledge.estate.planning.build import blueprint_of
@@ -50,13 +50,10 @@ def method_for_other_event(row: Method) -> Method | None:
     return replace(other, workload=row.workload)
 
 
-def fails_no_host_failure_requirement(row: Method) -> bool:
-    """Tell whether a method for a site loss leaves no host failure requirement "not met".
+def fails_no_host_failure_requirement(assessment: Assessment, name: str) -> bool:
+    """Tell whether a workload has no host failure requirement that is "not met".
 
     A requirement that is at risk or unknown does not count.
     """
-    return not any(
-        other.status is Status.NOT_MET
-        for other in assessment_of(row.advice).rows
-        if (other.workload, other.event) == (row.name, Event.HOST)
-    )
+    rows = (row for row in assessment.rows if (row.workload, row.event) == (name, Event.HOST))
+    return not any(row.status is Status.NOT_MET for row in rows)

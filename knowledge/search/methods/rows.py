@@ -116,6 +116,8 @@ class Method:
     need: Need | None = None
     conflict: Conflict | None = None
     preferred_to: Method | None = None
+    miss_without_room: Row | None = None
+    """What the chosen method misses today, if its row supposes room and then misses nothing."""
 
     @property
     def is_protection_required(self) -> bool:

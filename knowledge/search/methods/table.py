@@ -60,6 +60,7 @@ from knowledge.search.methods.without_trial import (
 from knowledge.search.proposals.answers.deployments import (
     BALANCERS,
 )
+from knowledge.search.proposals.given_room import assessment_given_room, is_short_of_room
 from knowledge.search.proposals.search import REFUSED
 from knowledge.search.proposals.variants import adopted, trial_with_proposals
 from knowledge.search.trial_judge import judge_of
@@ -100,12 +101,12 @@ def method_table_to_read(advice: Advice, name: str, new_site: str) -> MethodTabl
 
 
 def method_table_on_whole_design(advice: Advice, name: str, new_site: str) -> MethodTable:
-    """Return the table for the search for fixes, which has to see dependants and the whole load."""
-    if is_small_design(advice):
+    """Return the table for the search for fixes, which has to see dependants and the real load."""
+    if is_small_design(advice) and not is_short_of_room(advice, name):
         return method_table(advice, name, new_site)
     return advice.once(
         f"methods on the whole design {new_site} {name}",
-        lambda: MethodTable(advice, name, new_site, allows_excerpt=False),
+        lambda: MethodTable(advice, name, new_site, is_for_reader=False),
     )
 
 
@@ -116,12 +117,15 @@ class MethodTable:
     """
 
     def __init__(
-        self, advice: Advice, name: str, new_site: str, *, allows_excerpt: bool = True
+        self, advice: Advice, name: str, new_site: str, *, is_for_reader: bool = True
     ) -> None:
         self.advice, self.name, self.new_site = advice, name, new_site
         self.workload = blueprint_of(advice).workloads[name]
-        self.on_excerpt = allows_excerpt and not is_small_design(advice)
+        self.on_excerpt = is_for_reader and not is_small_design(advice)
         """Whether methods are tried without the load of unrelated workloads."""
+        self.supposes_room = is_for_reader and is_short_of_room(advice, name)
+        """Whether methods are judged as if specified hosts and links were large enough."""
+        self._assess = assessment_given_room if self.supposes_room else assessment_of
         self._methods: dict[tuple[Event, str], Method] = {}
         self._plain_rows: dict[tuple[Event, str], Method] = {}
         self._advised: dict[Event, str] = {}
@@ -222,7 +226,7 @@ class MethodTable:
                 advice, method.event, method.id, fate, changes, trial=False
             )
             after = trial_with_proposals(change.design, advice)
-            fresh = assessment_of(after)
+            fresh = self._assess(after)
             figures = [
                 row.achieved for row in worst_outage_and_loss(fresh, change.names, method.event)
             ]
@@ -336,6 +340,8 @@ class MethodTable:
         if method == chosen_method(self.workload, event):
             unchanged = MethodDesign(self.advice.design, (self.name,))
             chosen = self._row_from_trial(self.advice, unchanged, event, method, chosen=True)
+            if self.supposes_room and not chosen.miss:
+                chosen = replace(chosen, miss_without_room=self.worst_miss_of_chosen(chosen))
             return (
                 replace(chosen, need=Need.ONLY)
                 if self._is_discouraged_but_only_viable_method(chosen)
@@ -360,15 +366,14 @@ class MethodTable:
                 objection=objection,
             )
             if is_manual_standby(row):
-                outage = assessment_of(self.advice).recovery_row(self.name, event, Measure.RTO)
+                outage = self._assess(self.advice).recovery_row(self.name, event, Measure.RTO)
                 return method_as_manual_standby(row, outage)
             return row
         judged = self._try_method(event, method)
-        return (
-            replace(judged, need=need_for_unchosen_method(self.advice, self.name, event))
-            if judged.is_viable
-            else judged
-        )
+        need = need_for_unchosen_method(self._assess(self.advice), self.name, event)
+        if need is Need.ALREADY_MET and self.supposes_room:
+            need = None  # the chosen method may not suffice today
+        return replace(judged, need=need) if judged.is_viable else judged
 
     def _restarts_one_of_several_controllers(self) -> bool:
         """Tell whether the hosts restart a domain controller that has partners.
@@ -407,7 +412,9 @@ class MethodTable:
             return beside
         chosen = self.chosen_row_by_rules(other)
         if event is Event.SITE:
-            return site_row_with_conflict(self.advice, self.name, beside, chosen, attempt)
+            return site_row_with_conflict(
+                self.advice, self.name, beside, chosen, attempt, self._assess
+            )
         return host_row_with_conflict(beside, chosen, attempt)
 
     def _partners_exist_only_for_copy(self) -> bool:
@@ -451,8 +458,8 @@ class MethodTable:
         workload = blueprint_of(trial).workloads[names[0]]
         if not chosen and chosen_method(workload, event) != method:
             return row if row.verdict in BARRING else replace(row, verdict=Verdict.NOT_APPLICABLE)
-        after = assessment_of(trial)
-        before = assessment_of(self.advice if chosen else self.trial_base_advice)
+        after = self._assess(trial)
+        before = self._assess(self.advice if chosen else self.trial_base_advice)
         present = blueprint_of(self.advice)
         fits = len(self.advice.design.workloads) + servers - 1 <= MAX_WORKLOADS
         return replace(

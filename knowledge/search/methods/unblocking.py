@@ -126,7 +126,7 @@ def remedy_for_method(table: MethodTable, row: Method) -> Remedy:
     A guest cluster that only a house rule discourages gets a remedy too. Any other method that is
     not refused gets an empty remedy. So does a method that is not meant for this kind of workload.
     """
-    key = f"remedy {table.new_site} {table.name} {row.event} {row.id}"
+    key = f"remedy {table.supposes_room} {table.new_site} {table.name} {row.event} {row.id}"
     return table.advice.once(key, lambda: _find_remedy(table, row))
 
 
@@ -134,7 +134,8 @@ def ways_out_for_method(table: MethodTable, row: Method) -> tuple[WayOut, ...]:
     """Return the changes that make a refused method possible."""
     if row.verdict not in BARRING or row.is_unfit_for_workload:
         return ()
-    key = f"ways {table.on_excerpt} {table.new_site} {table.name} {row.event} {row.id}"
+    basis = table.on_excerpt, table.supposes_room
+    key = f"ways {basis} {table.new_site} {table.name} {row.event} {row.id}"
     return table.advice.once(key, lambda: tuple(islice(_find_ways_out(table, row), MAX_WAYS)))
 
 

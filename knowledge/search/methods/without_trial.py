@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from facts.products import Trait, has_trait
 from knowledge.advice import Advice, Reason
-from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
@@ -59,16 +59,16 @@ def is_manual_standby(row: Method) -> bool:
     return is_product_method and ruled_out and row.vendor_support.level in SUPPORTED_LEVELS
 
 
-def need_for_unchosen_method(advice: Advice, name: str, event: Event) -> Need | None:
+def need_for_unchosen_method(assessment: Assessment, name: str, event: Event) -> Need | None:
     """Return what a method other than the chosen one would be good for in an event.
 
     No requirement may ask for it, it may cure a miss, or everything may be met already. The result
     is None if none of these is certain.
     """
-    workload = blueprint_of(advice).workloads[name]
+    workload = assessment.blueprint.workloads[name]
     if not any(need.event is event for need in workload.requirements):
         return Need.NOT_ASKED
-    rows = assessment_of(advice).rows
+    rows = assessment.rows
     statuses = {row.status for row in rows if (row.workload, row.event) == (name, event)}
     if statuses.intersection(MISSED):
         return Need.CURES

@@ -8,12 +8,18 @@ without that shortage, and the plan mends it afterwards.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from facts.cluster_plan import QUESTION as CLUSTER_PLAN
 from facts.hosts.memory import MEMORY_QUESTIONS
 from facts.planned.values import is_known_value
 from knowledge.advice import Advice
-from knowledge.estate.assessment.evaluate import assessment_of, recovery_rows_given_room
+from knowledge.estate.assessment.evaluate import (
+    Assessment,
+    assessment_of,
+    replayed_recovery_rows,
+    with_failures_given_room,
+)
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_changes import is_shortage
@@ -31,25 +37,83 @@ def rows_given_room(advice: Advice) -> Sequence[Row]:
 
 
 def _rows_given_room(advice: Advice) -> Sequence[Row]:
-    assessment, specified = assessment_of(advice), _clusters_with_specified_sizes(advice)
-    short = {row for row in assessment.rows if row.status in MISSED and is_shortage(row)}
-    mendable = {
-        row
-        for row in short
-        if not row.workload and (row.cluster in specified or row.measure is Measure.BANDWIDTH)
-    }
+    rows, mendable = assessment_of(advice).rows, shortages_of_specified_sizes(advice)
     if not mendable:
-        return assessment.rows
-    roomy = (
-        {_requirement(row): row for row in recovery_rows_given_room(assessment, specified)}
-        if any(row.workload for row in short)
-        else {}
-    )
+        return rows
+    short = {row for row in rows if row.status in MISSED and is_shortage(row)}
+    roomy = _recoveries_given_room(advice) if any(row.workload for row in short) else {}
     return [
         roomy.get(_requirement(row), row) if row in short else row
-        for row in assessment.rows
+        for row in rows
         if row not in mendable
     ]
+
+
+def assessment_given_room(advice: Advice) -> Assessment:
+    """Return the assessment on which methods are compared. It is never the design's result."""
+
+    def given_room(row: Row) -> Row:
+        # A standby that finds no room is missed as if there were none, and names no shortage.
+        is_recovery = row.status in MISSED and row.chain and not row.has_partners_on_one_host
+        roomy = _recoveries_given_room(advice).get(_requirement(row)) if is_recovery else None
+        return roomy if roomy and row.measure is not Measure.QUORUM else row
+
+    def assess() -> Assessment:
+        rows = tuple(map(given_room, rows_given_room(advice)))
+        return replace(_failures_given_room(advice), rows=rows)
+
+    return advice.once("assessment given room", assess)
+
+
+def shortages_of_specified_sizes(advice: Advice) -> list[Row]:
+    """Return the missed rows on the size of specified hosts, storage and links."""
+
+    def find() -> list[Row]:
+        specified = _clusters_with_specified_sizes(advice)
+        return [
+            row
+            for row in assessment_of(advice).rows
+            if row.status in MISSED and not row.workload and is_shortage(row)
+            if row.cluster in specified or row.measure is Measure.BANDWIDTH
+        ]
+
+    return advice.once("shortages of specified sizes", find)
+
+
+def is_short_of_room(advice: Advice, name: str) -> bool:
+    """Tell whether a specified size is short where a workload runs, or would recover."""
+    shortages = shortages_of_specified_sizes(advice)
+    if not shortages:
+        return False
+    blueprint = blueprint_of(advice)
+    workload = blueprint.workloads[name]
+    clusters = {cluster.name for cluster in blueprint.clusters_at(workload.site)}
+    if workload.copy and workload.copy.is_on_another_cluster:
+        clusters.add(workload.copy.target)
+    else:
+        for site in blueprint.sites:
+            if frozenset((site, workload.site)) in blueprint.links:
+                clusters.update(cluster.name for cluster in blueprint.clusters_at(site))
+    return any(row.cluster in clusters for row in shortages) or any(
+        row.workload == name and row.status in MISSED and is_shortage(row)
+        for row in assessment_of(advice).rows
+    )
+
+
+def _failures_given_room(advice: Advice) -> Assessment:
+    def replay() -> Assessment:
+        specified = _clusters_with_specified_sizes(advice)
+        return with_failures_given_room(assessment_of(advice), specified)
+
+    return advice.once("failures given room", replay)
+
+
+def _recoveries_given_room(advice: Advice) -> dict[tuple[str, ...], Row]:
+    def find() -> dict[tuple[str, ...], Row]:
+        rows = replayed_recovery_rows(_failures_given_room(advice))
+        return {_requirement(row): row for row in rows}
+
+    return advice.once("recoveries given room", find)
 
 
 def _requirement(row: Row) -> tuple[str, ...]:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from knowledge.estate.capacity.packing import ANY_ORDER, PACKED
 from knowledge.estate.capacity.replication import Replication
 from knowledge.estate.capacity.site_capacity import Case, Memory, SiteCapacity
 from knowledge.guidance import guidance
@@ -42,31 +41,6 @@ def memory_fit_text(memory: Memory, language: str) -> str:
     return (
         worst if worst == best else phrase("capacity.fit.between", language, worst=worst, best=best)
     )
-
-
-def memory_shortage_remedy_text(memory: Memory, language: str) -> str:
-    """Return how much memory or how many hosts would make the VMs fit.
-
-    The text is empty if they fit however they are spread, or if they are started by hand and fit
-    when well spread.
-    """
-    if memory.worst == ANY_ORDER or _fits_when_placed_by_hand(memory) or not memory.per_host[1]:
-        return ""
-    # if the VMs already fit when well spread, only the upper, safe figures are shown
-    first = 1 if memory.worst == PACKED else 0
-    ranges = [(span[first], span[1]) for span in (memory.per_host, memory.hosts) if span]
-    per_host, *more = (_format_number_or_range(*span, language) for span in ranges)
-    if more:
-        text = phrase("capacity.would-do", language, hosts=more[0], memory=per_host)
-    else:
-        text = phrase("capacity.memory-would-do", language, memory=per_host)
-    if any(least < most for least, most in ranges):
-        return phrase("capacity.higher-is-sure", language, told=text)
-    return text
-
-
-def _fits_when_placed_by_hand(memory: Memory) -> bool:
-    return memory.started_by_hand and memory.worst == PACKED
 
 
 def needed_bandwidth_text(least: int, most: int, language: str) -> str:

@@ -28,6 +28,7 @@ from knowledge.estate.assessment.ordering.prices import (
 )
 from knowledge.estate.blueprint.model import Blueprint, Site
 from knowledge.estate.blueprint.parts import ALTERNATE, Ownership, Part, PartKind
+from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.licensing.sql import paid_instances_by_cluster
 from knowledge.guidance import guidance
 from knowledge.text.catalogue import first_existing_phrase, phrase
@@ -111,13 +112,23 @@ def item_description_parts(item: Item, language: str) -> list[str]:
         parts += [phrase(f"order.type.{item.of}", language)] if item.of else []
     figures = with_thousands_separators(details.items()).items()
     parts += [phrase(f"order.detail.{key}", language, value=value) for key, value in figures]
-    return parts + planned_change_texts_of_item(item, language)
+    return with_planned_change(item, parts, language)
+
+
+def with_planned_change(item: Item, parts: Sequence[str], language: str) -> list[str]:
+    """Add an item's change to its name and specification. It says what an upgrade is, so leads."""
+    place = 1 if item.kind is Kind.UPGRADE else len(parts)
+    return [*parts[:place], *planned_change_texts_of_item(item, language), *parts[place:]]
 
 
 def planned_change_texts_of_item(item: Item, language: str) -> list[str]:
     """Return the planned change of an item, from which value to which; empty for most items."""
     if item.change is None:
         return []
+    if item.kind is Kind.UPGRADE and (thing := _thing_bought_for(item.change, language)):
+        return [thing]
+    if item.kind not in (Kind.UPGRADE, Kind.LINE, Kind.SERVER, *_LICENCES):
+        return []  # its name says what is bought
     values = phrase("planned.ordered", language, change=from_to_text(item.change, language))
     if item.kind in (Kind.LINE, Kind.SERVER, *_LICENCES):
         return [values]
@@ -126,6 +137,17 @@ def planned_change_texts_of_item(item: Item, language: str) -> list[str]:
         what = phrase("assessment.of", language, what=what, name=item.change.key.name)
     keys = (f"planned.ordered.what.{item.change.key.question}", "planned.ordered.what")
     return [first_existing_phrase(keys, language, what=what, values=values)]
+
+
+def _thing_bought_for(change: PlannedChange, language: str) -> str:
+    """Return what is bought for a changed answer; empty where its two values say that."""
+    key = f"order.thing.{change.key.question}"
+    return first_existing_phrase(
+        [f"{key}.{change.value}", key],
+        language,
+        value=change.value,
+        sites=join_names_with_and(change.sites, language),
+    )
 
 
 def infrastructure_part_label(part: Part, language: str, site: Site | None = None) -> str:

@@ -33,6 +33,7 @@ from knowledge.text.estate.order import (
     mark_if_minimum_or_doubtful,
     planned_change_texts_of_item,
     short_item_text,
+    with_planned_change,
 )
 from knowledge.text.estate.places import cluster_name_within_site
 from knowledge.text.estate.quoting import (
@@ -213,7 +214,7 @@ def _name_and_specification_parts(
     place = phrase("order.detail.in-building", language, value=where) if where else ""
     parts += (*shares, always, *drive_requirement_texts(blueprint, item, clusters, language), ports)
     parts += synchronous_link_texts(blueprint, item, language)
-    return [name, *parts, place, *planned_change_texts_of_item(item, language)]
+    return with_planned_change(item, [name, *parts, place], language)
 
 
 def _specification_for_customer(

@@ -7,7 +7,8 @@ from dataclasses import replace
 
 from facts.sections.prices import Kind
 from knowledge.advice import Advice
-from knowledge.briefing.choices.outcomes import ChangedRecovery, ChoiceEffect
+from knowledge.briefing.choices.outcomes import ChangedRecovery, ChoiceEffect, counted_as
+from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.planning.build import blueprint_of
@@ -18,7 +19,7 @@ from knowledge.text.briefing.what_happens import (
     way_outage_and_loss_entries,
 )
 from knowledge.text.catalogue import first_existing_phrase, phrase
-from knowledge.text.estate.machine_sets import display_name_for_subjects
+from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
 from knowledge.text.estate.order import (
     MINOR_KINDS,
     has_placeholder_quantity,
@@ -35,10 +36,8 @@ _PLUS, _MINUS = "+", "\N{MINUS SIGN}"
 def order_change_text(effect: ChoiceEffect, language: str) -> str:
     """Return the list of what a choice adds, saves and exchanges, with the change in cost."""
     entries = [
-        _signed_item_text(item, sign, language)
-        for sign, items in ((_PLUS, effect.added), (_MINUS, effect.saved))
-        for item in _main_items_with_raised_links(items)
-        if item.kind not in MINOR_KINDS
+        *_signed_entries(effect.added, effect.saved, _PLUS, language),
+        *_signed_entries(effect.saved, effect.added, _MINUS, language),
     ]
     entries += dict.fromkeys(_exchange_text(item, language) for item in effect.exchanged)
     if not entries:
@@ -48,6 +47,24 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
         return items
     change = f"{_PLUS if percent > 0 else _MINUS}{abs(percent)}"
     return phrase("deciding.order.cost", language, items=items, percent=change)
+
+
+def _signed_entries(
+    items: Sequence[Item], opposite: Sequence[Item], sign: str, language: str
+) -> Iterator[str]:
+    """Yield the sums of the items. What is added here and saved there is told with its sites."""
+    moved = {counted_as(item) for item in opposite}
+    plain = [item for item in items if counted_as(item) not in moved]
+    for item in _main_items_with_raised_links(plain):
+        if item.kind not in MINOR_KINDS:
+            yield _signed_item_text(item, sign, language)
+    alike = group_by_key((counted_as(item), item) for item in items if item not in plain)
+    for group in alike.values():
+        sites = join_names_with_and(dict.fromkeys(item.site for item in group), language)
+        for item in _main_items_with_raised_links(group):
+            if item.kind not in MINOR_KINDS:
+                text = _signed_item_text(item, sign, language)
+                yield phrase("deciding.order.at", language, item=text, sites=sites)
 
 
 def main_additions_text(added: list[Item], language: str) -> str:
@@ -63,9 +80,14 @@ def main_additions_text(added: list[Item], language: str) -> str:
 
 
 def _main_items_with_raised_links(items: Sequence[Item]) -> list[Item]:
-    """Keep raised links out of the sums: their speed replaces another, and adds to none."""
+    """Sum the items by kind, and drives by size. A raised link's speed adds to no other."""
     raised = [item for item in items if item.kind is Kind.LINE and item.change]
-    return [*main_items_summed_by_kind(item for item in items if item not in raised), *raised]
+    drives = group_by_key((item.size_gb, item) for item in items if item.kind is Kind.DRIVE)
+    others = (item for item in items if item not in raised and item.kind is not Kind.DRIVE)
+    sums = [
+        item for group in (others, *drives.values()) for item in main_items_summed_by_kind(group)
+    ]
+    return [*sorted(sums, key=lambda item: list(Kind).index(item.kind)), *raised]
 
 
 def _signed_item_text(item: Item, sign: str, language: str) -> str:
@@ -78,6 +100,8 @@ def _signed_item_text(item: Item, sign: str, language: str) -> str:
     name = first_existing_phrase(
         [*keys, f"deciding.item.{item.kind}"], language, edition=item.of.title()
     )
+    if item.kind is Kind.DRIVE and item.size_gb:
+        name = phrase("deciding.order.drive-size", language, name=name, gb=f"{item.size_gb:,}")
     if has_placeholder_quantity(item):
         return phrase("deciding.order.unsized", language, sign=sign, name=name)
     amount = quantity_with_counter_word(replace(item, at_least=False, doubts=frozenset()), language)
@@ -130,13 +154,12 @@ def _recovery_entry(changed: ChangedRecovery, blueprint: Blueprint, language: st
 
 
 def _exchange_text(item: Item, language: str) -> str:
-    kind = item.kind if item.size_gb or (item.kind is Kind.SWITCH and item.of) else "other"
+    kind = item.kind if item.size_gb or (item.kind is not Kind.SERVER and item.of) else "other"
     name = comma_list(item_description_parts(item, language)[1:2], language)
     return phrase(
         f"deciding.effect.exchanged.{kind}",
         language,
         name=name,
-        count=item.count,
         cores=item.cores,
         gb=f"{item.size_gb:,}",
     )

@@ -292,6 +292,8 @@ def _disadvantages_against_recommended_text(method: Method, advised: Method, lan
 
 def _need_and_limits_met_text(method: Method, language: str) -> str:
     """Say whether a method that meets the requirements is needed, and for which limits."""
+    if miss := method.miss_without_room:
+        return phrase(f"methods.needs-room.{miss.status}", language)
     if method.need in (Need.SECOND_CONTROLLER, Need.IN_USE_TOO):
         return phrase(f"methods.need.{method.need}", language)
     # the host cluster is the minimum protection, so it is never called unnecessary

@@ -174,6 +174,8 @@ def methods_table_caveats(table: MethodTable, event: Event, language: str) -> It
         yield phrase("methods.stretched", language)
     if any((note.id, note.name) == (_USB, table.name) for note in table.advice.findings):
         yield phrase("methods.usb", language)
+    if table.supposes_room:
+        yield phrase("methods.given-room", language)
     if table.on_excerpt:
         yield phrase("methods.on-excerpt", language)
     if any(method.sampled for method in main_methods_for_event(table, event)):

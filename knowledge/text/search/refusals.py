@@ -12,7 +12,7 @@ from knowledge.briefing.emphasis.options import (
     objection_left_after_way_out,
 )
 from knowledge.briefing.emphasis.requests import describes_existing_site
-from knowledge.decisions import DECISIONS
+from knowledge.decisions import DECISIONS, layer_from_pair
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance
 from knowledge.reasoning.decisive import strongest_cited_record
@@ -151,7 +151,11 @@ def _refusal_for_decision(
     if whole.gap:
         closest = option_label(whole.topic, whole.fallback, language)
         missed = missed_text(whole.gap, language)
-        fallback = phrase("refusals.fallback", language, option=closest, missed=missed)
+        built = (
+            whole.fallback if whole is decision else layer_from_pair(decision.topic, whole.fallback)
+        )
+        key = "refusals.fallback.itself" if built == obstacle.option else "refusals.fallback"
+        fallback = phrase(key, language, option=closest, missed=missed)
         because = join_sentences([because, fallback], language)
     if remaining := _objection_if_it_could_be_built(advice, decision, obstacle.option):
         text = objection_sentence(remaining, language)

@@ -208,7 +208,7 @@ class Estate:
         """
         if (workload.name, cluster) in self.unfit:
             return False
-        if cluster == workload.cluster:
+        if cluster == workload.cluster or cluster in self.roomy:
             return True
         capacity = self.capacities[cluster]
         normal = capacity.case_with_hosts_down(0)

@@ -10,10 +10,12 @@ from math import ceil
 from facts.cluster_plan import QUESTION as CLUSTERS
 from facts.sections.prices import Kind
 from knowledge.decisions import DECISIONS, NETWORKS
+from knowledge.estate.assessment.model import Values
 from knowledge.estate.assessment.ordering.item import Item
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.blueprint.today import cluster_before_planned_changes
+from knowledge.estate.capacity.backup_store import backup_store_size_needed
 from knowledge.tables.storage_space import GIB, TB
 
 _ORDERED_AS = {
@@ -23,6 +25,7 @@ _ORDERED_AS = {
     "offsite.azure": Kind.AZURE_INSTANCE,
     "offsite.controller": Kind.AZURE_CONTROLLER,
     "offsite.backup": Kind.BACKUP_CAPACITY,
+    "places.replication": Kind.REPLICATION_LICENCE,
     "shared_storage.s2d": Kind.HOST_CAPACITY,
     "shared_storage.iscsi": Kind.STORAGE_SYSTEM,
     "shared_storage.fc-san": Kind.STORAGE_SYSTEM,
@@ -43,17 +46,17 @@ _IN_EACH_HOST = (
     "adapters_speed",
     "s2d.network",
 )
+_OF_BACKUP_STORE = ("backup.restore_mb_s", "backup.kept_days", "backup.isolated")
 _CAPACITIES = (
     "volume_gb",
     "switches",
     CLUSTERS,
     "offsite.azure_mbps",
     "offsite.restore_mb_s",
-    "backup.restore_mb_s",
-    "backup.kept_days",
-    "backup.isolated",
+    *_OF_BACKUP_STORE,
 )
 """Changes that must be bought although the question bank does not mark them as purchases."""
+_MIRRORED_BY_ARRAYS = ("array", "array-asynchronous")
 _ARRANGED = ("witness.share", "witness.azure", "local_controller", "witness.two_places")
 """Changes that need no item, because the parts that they add are already on the order list."""
 
@@ -68,6 +71,8 @@ def add_planned_purchases(blueprint: Blueprint, site: str, items: Sequence[Item]
         if change.key.question == "volume_gb":
             result += _upgrade_of_existing_storage(blueprint, site, change, items)
             continue
+        if _needs_no_further_item(blueprint, site, change, items):
+            continue
         kind = _ORDERED_AS.get(change.key.question)
         places = (n for n, item in enumerate(result) if item.kind is kind and not item.change)
         if (place := next(places, None)) is not None:
@@ -75,6 +80,18 @@ def add_planned_purchases(blueprint: Blueprint, site: str, items: Sequence[Item]
         elif not any(_item_has_same_change_for_other_workload(item, change) for item in result):
             result.append(_upgrade_item(blueprint, site, change))
     return result
+
+
+def _needs_no_further_item(
+    blueprint: Blueprint, site: str, change: PlannedChange, items: Sequence[Item]
+) -> bool:
+    """Tell whether a change is a setting, or is met by storage that is ordered with its figures."""
+    question, offsite = change.key.question, blueprint.sites[site].backup.offsite
+    if question in _OF_BACKUP_STORE:
+        return any(item.kind is Kind.BACKUP_STORE for item in items)
+    if question == "offsite.backup":  # the site that keeps the copy orders its storage
+        return bool(offsite and offsite.place.site)
+    return question == "places.replication" and change.value not in _MIRRORED_BY_ARRAYS
 
 
 def _upgrade_of_existing_storage(
@@ -133,8 +150,14 @@ def _upgrade_item(blueprint: Blueprint, site: str, change: PlannedChange) -> Ite
             cluster_before_planned_changes(blueprint, cluster).hosts or 1
             for cluster in blueprint.clusters_at(site)
         )
+    details: Values = ()
+    if question in ("backup.isolated", "backup.kept_days"):
+        size = backup_store_size_needed(blueprint, site)
+        details = () if size.at_least else (("usable-tb", size.terabytes),)
     code = upgrade_code(question)
-    return Item(site=site, kind=Kind.UPGRADE, count=count, model=code, change=change)
+    return Item(
+        site=site, kind=Kind.UPGRADE, count=count, model=code, details=details, change=change
+    )
 
 
 def upgrade_code(question: str) -> str:

@@ -38,8 +38,7 @@ def told(advice: Advice, language: str) -> Iterator[object]:
         found = capacity(advice, site.name)
         for case in found.cases:
             yield capacity_words.capacity_case_label(found, case, language)
-            for say in (capacity_words.memory_fit_text, capacity_words.memory_shortage_remedy_text):
-                yield say(case.memory, language)
+            yield capacity_words.memory_fit_text(case.memory, language)
     for line in replication(advice):
         for say in (
             *(capacity_words.daily_change_gb_text, capacity_words.initial_replication_time_text),
