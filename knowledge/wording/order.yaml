@@ -96,6 +96,7 @@ buy.unsized.backup-store: {en: "a backup repository", ja: "バックアップ保
 part.backup-store: {en: "backup repository", ja: "バックアップ保存先"}
 spec.always.backup-store: {en: "estimated usable capacity", ja: "実効容量 (概算)"}
 detail.usable-tb: {en: "{value} TB usable", ja: "実効容量 {value} TB"}
+detail.usable-tb.at-least: {en: "at least {value} TB usable", ja: "実効容量 {value} TB 以上"}
 detail.protected-tb: {en: "for {value} TB of data", ja: "対象データ {value} TB"}
 detail.backup-hours: {en: "a backup every {value} h", ja: "{value}時間ごとに取得"}
 detail.backup-hours.proposed: {en: "a backup every {value} h (proposed)", ja: "{value}時間ごとに取得 (提案)"}

@@ -15,19 +15,19 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 @pytest.mark.parametrize(
     ("language", "theme"), [("ja", "light"), pytest.param("en", "dark", marks=pytest.mark.slow)]
 )
-def test_the_primary_button_keeps_the_availability_group(open_page, language, theme):
+def test_a_button_keeps_the_proposed_availability_group(open_page, language, theme):
     page = hospital(open_page, language, viewport=NARROW, color_scheme=theme)
     widget(page, "cure-apply").get_by_role("button").click()
     dialog = page.get_by_role("dialog")
-    expect(dialog.get_by_role("alert")).to_contain_text("電子カルテDB")
+    expect(dialog.get_by_role("table")).to_contain_text("電子カルテDB")
     expect(dialog.get_by_role("table")).to_contain_text(phrase("briefing.way.unnoticed", language))
-    primary = dialog.locator("button[kind=primary]")
-    expect(primary).to_be_in_viewport(ratio=0.99)
+    keep = widget(page, "offer-keep").get_by_role("button")
+    expect(keep).to_be_in_viewport(ratio=0.99)
     settle(page)
     at_rest(page)
     assert dialog.get_by_role("region").evaluate("e => e.scrollWidth <= e.clientWidth")
     assert not violations(page)
-    primary.click()
+    keep.click()
     expect(dialog).to_have_count(0)
     expect(widget(page, "status-met-if")).to_be_visible()
     design = design_of(page, language)

@@ -17,7 +17,7 @@ from screens.session.design_edits import Place
 from tests.support.designs.hospital import DATABASE, HOSPITAL, SITE
 from tests.support.designs.preview_design import TWO_SITES
 from tests.support.random_estates import TOPOLOGIES, random_estate
-from tests.support.screens.screen_driver import design_of, look_at, opened, plain, take
+from tests.support.screens.screen_driver import design_of, look_at, opened, take
 
 OFFERS = {
     "overview": ("cure-apply",),
@@ -46,14 +46,15 @@ def afresh(at):
 @pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_hospital_keeps_its_availability_group_by_the_primary_button(language):
+def test_the_hospital_can_keep_its_proposed_availability_group(language):
     at = opened(language, HOSPITAL, "overview", answers=False)
     at.button(key="cure-apply").click().run()
     assert design_of(at) == HOSPITAL
-    assert "電子カルテDB" in plain(at.warning[0].value)
+    assert not at.warning
+    assert "電子カルテDB" in table(at)
     assert table(at).count("scope='col'") == 3
-    (primary,) = (key for key, kind in dialog_buttons(at).items() if kind == "primary")
-    at.button(key=primary).click().run()
+    assert [key for key, kind in dialog_buttons(at).items() if kind == "primary"] == ["offer-apply"]
+    at.button(key="offer-keep").click().run()
     assert design_of(at).site(SITE).answers["resiliency_period"] == "10-seconds"
     assert blueprint_of(afresh(at)).workloads[DATABASE].deployment == "ag"
     assert not dialog_buttons(at)
@@ -136,4 +137,4 @@ def test_what_the_dialog_shows_as_after_is_the_result_once_it_is_applied(seed):
 def test_the_overview_leaves_the_side_effects_of_a_cure_to_the_dialog(monkeypatch):
     monkeypatch.delattr("knowledge.text.estate.cures.protection_lost_by_cure")
     at = opened("en", HOSPITAL, "overview", answers=False)
-    assert "電子カルテDB" in plain(at.button(key="cure-apply").click().run().warning[0].value)
+    assert "電子カルテDB" in table(at.button(key="cure-apply").click().run())

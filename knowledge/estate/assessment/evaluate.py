@@ -285,7 +285,8 @@ def with_failures_given_room(assessment: Assessment, clusters: frozenset[str]) -
 
     The rows stay as they are.
     """
-    estate = replace(assessment._estate, roomy=clusters)
+    unfit = frozenset(pair for pair in assessment._estate.unfit if pair[1] not in clusters)
+    estate = replace(assessment._estate, roomy=clusters, unfit=unfit)
     return replace(assessment, _estate=estate, _trials=tuple(simulate_all_failures(estate, {})))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from math import inf
@@ -134,12 +134,19 @@ def lost_protection(before: Advice, after: Advice) -> tuple[Loss, ...]:
     return tuple(filter(None, losses))
 
 
-def losses_to_tell(advice: Advice, losses: Iterable[Loss]) -> tuple[Loss, ...]:
-    """Return the losses without those of a method that the advice has merely proposed."""
+def losses_to_tell(advice: Advice, losses: Sequence[Loss]) -> tuple[Loss, ...]:
+    """Return the losses without the merely proposed methods, and what follows from their going."""
+    proposed = {
+        (loss.was.name, loss.event)
+        for loss in losses
+        if loss.changes_method and _is_merely_proposed(advice, loss.was, loss.event)
+    }
+    names = {name for name, _ in proposed}
     return tuple(
         loss
         for loss in losses
-        if not (loss.changes_method and _is_merely_proposed(advice, loss.was, loss.event))
+        if (loss.was.name, loss.event) not in proposed
+        if loss.changes_method or loss.was.name not in names
     )
 
 

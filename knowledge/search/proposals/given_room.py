@@ -14,6 +14,7 @@ from facts.cluster_plan import QUESTION as CLUSTER_PLAN
 from facts.hosts.memory import MEMORY_QUESTIONS
 from facts.planned.values import is_known_value
 from knowledge.advice import Advice
+from knowledge.estate.assessment.checks.support import CANNOT_START
 from knowledge.estate.assessment.evaluate import (
     Assessment,
     assessment_of,
@@ -59,7 +60,12 @@ def assessment_given_room(advice: Advice) -> Assessment:
         return roomy if roomy and row.measure is not Measure.QUORUM else row
 
     def assess() -> Assessment:
-        rows = tuple(map(given_room, rows_given_room(advice)))
+        specified = _clusters_with_specified_sizes(advice)
+        rows = tuple(
+            given_room(row)
+            for row in rows_given_room(advice)
+            if not (row.reason in CANNOT_START and row.cluster in specified)
+        )
         return replace(_failures_given_room(advice), rows=rows)
 
     return advice.once("assessment given room", assess)

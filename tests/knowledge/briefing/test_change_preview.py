@@ -57,7 +57,8 @@ def values(line):
 @pytest.mark.sweep
 def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
     preview = hospital()
-    ((loss,),) = preview.losses
+    loss, *_ = lost_protection(preview.before, preview.after)
+    assert not preview.losses, "the group was only proposed"
     assert (loss.was.name, loss.was.deployment, loss.now.deployment) == (
         DATABASE,
         "ag",
@@ -88,18 +89,14 @@ def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
 @pytest.mark.parametrize(
     ("language", "words"), [("en", "would no longer be protected by"), ("ja", "保護対象から外れる")]
 )
-def test_the_cure_in_the_rationale_names_the_side_effect(language, words):
-    (line, *_) = (
-        line for line in report(hospital().before, language).splitlines() if words in line
-    )
-    assert "電子カルテDB" in line
-    assert "10" in line, "it stands with the cure"
+def test_the_rationale_does_not_tell_that_a_proposal_is_given_up(language, words):
+    assert words not in report(hospital().before, language)
 
 
 @pytest.mark.sweep
 def test_a_looser_limit_costs_the_interval_that_the_rules_chose_and_it_can_be_kept():
     preview = after_answers("APP", {"disaster.loss": 3600})
-    ((loss,),) = preview.losses
+    (loss,) = lost_protection(preview.before, preview.after)
     assert loss.event is Event.SITE
     copies = (blueprint_of(advice).workloads["APP"].copy for advice in preview.compared_advices)
     assert [copy.interval_s for copy in copies] == [30, 30, 300]
@@ -166,7 +163,7 @@ def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(s
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("outage", [14_400, 0], ids=["all is met then", "another miss remains"])
-def test_in_a_large_design_the_text_names_what_taking_the_cure_costs(outage):
+def test_in_a_large_design_a_cure_gives_up_the_proposed_group_untold(outage):
     answers = {"site": SITE, "product": "other", "memory": 2, "processors": 1, "disk_gb": 20}
     answers |= {"survive.site": "no", "tolerated.outage": outage}
     more = tuple(Entity(f"Small {number}", answers) for number in range(MAX_WHOLE_WORKLOADS))
@@ -181,5 +178,5 @@ def test_in_a_large_design_the_text_names_what_taking_the_cure_costs(outage):
     assert all(point.entity != "workload" for point, _ in cure.changes)
     told = [loss.was.name for loss in protection_lost_by_cure(before, rows[0], cure)]
     taken = lost_protection(before, advice_after_cure(before, rows, cure, "New"))
-    assert told == [loss.was.name for loss in taken]
-    assert set(told) == {DATABASE}
+    assert {loss.was.name for loss in taken} == {DATABASE}
+    assert told == [], "its group was only proposed"

@@ -155,7 +155,9 @@ class OwnOutcomes:
         keeps_disks = self.failure.id in _KEEP_DISKS or "disks-left" in facts
         is_data_gone = down and not mechanism and workload.stateful and not keeps_disks
         if mechanism in BY_COPY and workload.copy:
-            is_data_gone = self.estate.capacities[workload.copy.target].space.sufficiency == "no"
+            target = workload.copy.target
+            is_full = self.estate.capacities[target].space.sufficiency == "no"
+            is_data_gone = is_full and target not in self.estate.roomy
         times = (inf, inf) if down else outage
         losses, loss_record = ((inf, inf), "") if is_data_gone else (loss, loss_record)
         at_stake = losses[1] or (workload.stateful and mechanism in _FROM_ELSEWHERE)

@@ -153,7 +153,8 @@ def _upgrade_item(blueprint: Blueprint, site: str, change: PlannedChange) -> Ite
     details: Values = ()
     if question in ("backup.isolated", "backup.kept_days"):
         size = backup_store_size_needed(blueprint, site)
-        details = () if size.at_least else (("usable-tb", size.terabytes),)
+        name = "usable-tb.at-least" if size.at_least else "usable-tb"
+        details = ((name, size.terabytes),) if size.data else ()
     code = upgrade_code(question)
     return Item(
         site=site, kind=Kind.UPGRADE, count=count, model=code, details=details, change=change
