@@ -59,7 +59,7 @@ item.storage-software: {en: "Virtual SAN software, for each host", ja: "仮想 S
 item.line: {en: "WAN bandwidth for replication", ja: "複製用の回線帯域"}
 item.upgrade: {en: "Upgrade", ja: "増強"}
 thing.backup.isolated: {en: "offline or immutable backup storage", ja: "オフラインまたは変更不可のバックアップ用ストレージ"}
-thing.backup.kept_days: {en: "backup storage for a retention of {value} days", ja: "{value} 日分を保持できるバックアップ用ストレージ"}
+thing.backup.kept_days: {en: "the backup repository, enlarged to keep {value} days", ja: "{value} 日分を保持するためのバックアップ保存先の拡張"}
 thing.backup.restore_mb_s: {en: "backup storage that restores at {value} MB/s", ja: "{value} MB/s で復元できるバックアップ用ストレージ"}
 thing.offsite.restore_mb_s: {en: "off-site backup storage that restores at {value} MB/s", ja: "{value} MB/s で復元できる遠隔地バックアップ用ストレージ"}
 thing.offsite.backup: {en: "off-site backup storage", ja: "遠隔地バックアップ用ストレージ"}
