@@ -221,7 +221,7 @@ def test_a_row_has_its_own_symptom_and_not_that_of_an_earlier_row():
     barn += "host_installed_memory: 32, local_controller: outside}"
     orders = "name: Orders, product: other, guest_system: 2019, memory: 40, processors: 2, "
     orders += "disk_gb: 100, survive: {site: yes}, disaster: {outage: 4 h, loss: 1 h}"
-    memory, release = findings(assess(design_of(orders, more=barn)))
+    memory, release, *_ = findings(assess(design_of(orders, more=barn)))
     assert "GB" in memory["Problem"]
     assert "older hosts" in release["Problem"]
     assert "2019 → 2022" in release["Recommended change"]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import partial
 
 from facts.sections.own_words import ACCEPTED
 from knowledge.advice import Advice
@@ -103,9 +104,7 @@ def finding_on(advice: Advice, numbered: NumberedDecision) -> PlanFinding | None
     if isinstance(decision, Refused | Missed):
         is_accepted = bool(plan and decision in plan.accepted)
         state = State.ACCEPTED if is_accepted else State.OPEN
-        problem, change = cached_until_accepting(
-            advice, f"finding {decision.id}", lambda: _problem_and_change(advice, decision)
-        )
+        problem, change = problem_and_change(advice, decision)
         return PlanFinding(numbered, state, problem=problem, change=change)
     if decision.topic not in CURED_TOPICS or not is_taken(numbered):
         return None
@@ -152,6 +151,12 @@ def _collect_findings(advice: Advice) -> Iterator[PlanFinding]:
             decided = State.TAKEN if is_taken(numbered) else State.ACCEPTED
             state = decided if numbered.is_made else State.OPEN
             yield PlanFinding(numbered, state, improvement=improvement)
+
+
+def problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem, Choice | None]:
+    """Return what goes wrong if the fix of one cause is left out of the plan, and its net change."""
+    work = partial(_problem_and_change, advice, fault)
+    return cached_until_accepting(advice, f"finding {fault.id}", work)
 
 
 def _problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem, Choice | None]:

@@ -1,4 +1,8 @@
-"""What a fix changes, read from the two designs of its trial. That judges no further design."""
+"""What a fix changes, read from the two designs of its trial. That judges no further design.
+
+A fix sets answers, but a reader wants to know what is done. Five answers that turn a guest cluster
+into one replicated VM are two changes of method, and a figure is told beside the one it replaces.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,14 @@ from knowledge.briefing.changes.workloads import records_against_upgrade_in_plac
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.load import gives_link_barely_enough_speed
 from knowledge.estate.assessment.failures.ways import Incident, Way
-from knowledge.estate.blueprint.model import AnswerKey, Cluster, Event, Role, Workload
+from knowledge.estate.blueprint.model import (
+    HYPER_V_REPLICA,
+    AnswerKey,
+    Cluster,
+    Event,
+    Role,
+    Workload,
+)
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.comparison.protection import Loss, losses_to_tell, lost_protection, method_key
@@ -40,8 +51,6 @@ _EVENTS_OF_METHOD_ANSWER = {
     "wishes.second_copy": _EITHER,
     "second_copy.site": (Event.SITE,),
     "second_copy.other_host": (Event.HOST,),
-    "second_copy.interval": _EITHER,
-    "wishes.replica_interval": _EITHER,
 }
 """The answers that the name of a new method against an event already tells."""
 
@@ -55,15 +64,11 @@ class NewFigure(NamedTuple):
 
 
 class NetFix:
-    """The net difference of a fix. One without a trial has only its changed answers.
+    """The net difference of a fix. One without a trial has only its changed answers."""
 
-    Side effects that later steps undo on the way to a ``final`` design are left out.
-    """
-
-    def __init__(self, advice: Advice, fix: Choice, final: Advice | None = None) -> None:
+    def __init__(self, advice: Advice, fix: Choice) -> None:
         self.fix, self._changed = fix, fix.changed_answers
         self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
-        self._first, self._final = (advice, final) if final else (self.before, self.after)
         self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
 
     @cached_property
@@ -81,17 +86,11 @@ class NetFix:
     def joined_sites(self) -> tuple[str, ...]:
         """The two sites that become the buildings of one, or none."""
         gone = [site for site in self.old.sites if site not in self.new.sites]
-        stretched = (
-            [
-                cluster.site
-                for cluster in self.new.clusters.values()
-                if cluster.stretched
-                and not any(was.stretched for was in self.old.clusters_at(cluster.site))
-            ]
-            if gone
-            else []
+        was, now = (
+            {cluster.site for cluster in blueprint.clusters.values() if cluster.stretched}
+            for blueprint in (self.old, self.new)
         )
-        return (stretched[0], gone[0]) if stretched else ()
+        return (min(now - was), gone[0]) if gone and now - was else ()
 
     def _selects_method(self, point: Point) -> bool:
         if method := _METHOD_OF_SITE_ANSWER.get(point.question):
@@ -105,8 +104,14 @@ class NetFix:
             return True
         if point.entity != "workload":
             return False
-        events = {event for event, workload in self.methods if workload.name == point.label}
-        return not events.isdisjoint(_EVENTS_OF_METHOD_ANSWER.get(point.question, ()))
+        methods = {
+            event: chosen_method(workload, event)
+            for event, workload in self.methods
+            if workload.name == point.label
+        }
+        if point.question in ("second_copy.interval", "wishes.replica_interval"):
+            return HYPER_V_REPLICA in methods.values()  # only its name has the interval
+        return not methods.keys().isdisjoint(_EVENTS_OF_METHOD_ANSWER.get(point.question, ()))
 
     @cached_property
     def figures(self) -> list[NewFigure]:
@@ -132,7 +137,6 @@ class NetFix:
             now
             for name, now in self.new.clusters.items()
             if (was := self.old.clusters.get(name))
-            if blueprint_of(self._final).clusters.get(name, now).storage.kind == now.storage.kind
             if was.clustered != now.clustered
             or (was.storage.kind != now.storage.kind if now.clustered else was.hosts != now.hosts)
         ]
@@ -161,10 +165,6 @@ class NetFix:
                     else not is_guest_level_method(method)
                     and method == chosen_method(now, Event.SITE)
                 )
-                last = blueprint_of(self._final).workloads.get(name, now)
-                first = blueprint_of(self._first).workloads.get(name)
-                is_other &= chosen_method(last, event) == method
-                is_other &= not first or method_key(first, event) != method_key(last, event)
                 if (
                     method
                     and not self._was_refused(event, now)
@@ -238,27 +238,23 @@ class NetFix:
     @property
     def new_warnings(self) -> list[Noted]:
         """The kinds of warning that the fix brings, apart from a second layer of clusters."""
-        known = {_TWO_LAYERS, *(own.id for own in firm_warnings(self.before))}
-        lasting = {own.id for own in firm_warnings(self._final)} - known
-        return [*{own.id: own for own in firm_warnings(self.after) if own.id in lasting}.values()]
+        known = {_TWO_LAYERS, *(noted.id for noted in firm_warnings(self.before))}
+        new = {noted.id: noted for noted in firm_warnings(self.after) if noted.id not in known}
+        return [*new.values()]
 
     @cached_property
     def added_guest_clusters(self) -> list[str]:
         """The systems that get a guest cluster on a host cluster, which we discourage."""
-        was, now, last = (
-            {own.name for own in firm_warnings(advice) if own.id == _TWO_LAYERS}
-            for advice in (self.before, self.after, self._final)
+        was, now = (
+            {noted.name for noted in firm_warnings(advice) if noted.id == _TWO_LAYERS}
+            for advice in (self.before, self.after)
         )
-        return sorted((now & last) - was)
+        return sorted(now - was)
 
     @property
     def losses(self) -> list[Loss]:
-        """The protection that exists or was specified, and that this fix takes for good."""
-        own = lost_protection(self.before, self.after)
-        lasting = lost_protection(self._first, self._final) if own else ()
-        lasting = losses_to_tell(self._first, lasting)
-        keys = {(loss.was.name, loss.event) for loss in lasting}
-        return [loss for loss in own if (loss.was.name, loss.event) in keys]
+        """The protection that exists or was specified, and that this fix takes."""
+        return [*losses_to_tell(self.before, lost_protection(self.before, self.after))]
 
     @property
     def outage_without_guest_clusters(self) -> float | None:

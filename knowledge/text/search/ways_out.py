@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from knowledge.advice import Advice
+from knowledge.briefing.answers.findings import problem_and_change
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.briefing.choices.needed_steps import steps_needed_by
 from knowledge.briefing.decision_kinds import Choice, Decision
@@ -52,7 +53,7 @@ def ways_out_text(advice: Advice, refusal: Refusal, language: str) -> str:
 def _with_needed_steps(advice: Advice, decision: Decision, fix: Choice, language: str) -> str:
     """Return a fix after the earlier steps that it needs."""
     steps = steps_needed_by(advice, fix)
-    final = fix.tried.after if fix.tried else None
-    writers = (FixWriter(NetFix(advice, step.best_fix, final), language) for step in steps)
+    changes = (problem_and_change(advice, step)[1] or step.best_fix for step in steps)
+    writers = (FixWriter(NetFix(advice, change), language) for change in changes)
     texts = [words.label(with_risks=True) for words in writers]
     return join_sentences([*texts, choice_instruction(advice, decision, fix, language)], language)
