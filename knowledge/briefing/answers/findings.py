@@ -154,7 +154,7 @@ def _collect_findings(advice: Advice) -> Iterator[PlanFinding]:
 
 
 def problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem, Choice | None]:
-    """Return what goes wrong if the fix of one cause is left out of the plan, and its net change."""
+    """Return what goes wrong if one fix is left out of the plan, and its net change."""
     work = partial(_problem_and_change, advice, fault)
     return cached_until_accepting(advice, f"finding {fault.id}", work)
 
