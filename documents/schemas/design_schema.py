@@ -13,7 +13,7 @@ from facts.files.sizes import SCALES
 from facts.planned.values import PLANNED_KEY, can_have_planned_value
 from facts.question_bank import UNKNOWN, Question, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, MAX_TEXT_LENGTH
-from facts.sections import own_words
+from facts.sections import covered_rows, own_words
 from facts.sections.left_out import OWN_COLUMNS, REASONS
 from facts.sections.machines import DETAIL_COLUMNS, HEADING
 from facts.sections.overrides import MAX_OVERRIDES, OVERRIDE_KEYS, REQUIRED_OVERRIDE_KEYS
@@ -113,6 +113,20 @@ _BACKGROUND = {
 }
 _REMARK = {"type": ["string", "number"], "maxLength": own_words.MAX_REMARK_LENGTH}
 _CHOSEN = {"type": "array", "items": {"type": "object", "required": ["question"]}}
+_TEXT = {"type": ["string", "number"]}
+_COVERED_ROW = {
+    "type": "object",
+    "properties": {
+        **dict.fromkeys(covered_rows.TEXT_KEYS, _TEXT),
+        **{key: {"type": ["integer", "string"]} for key in covered_rows.FIGURE_KEYS},
+        covered_rows.LOST_SITES_KEY: {"type": "array", "items": _TEXT},
+        covered_rows.OPEN_KEY: {
+            "description": "The row had the same cause, but was left to another decision.",
+            "type": ["string", "boolean"],
+        },
+    },
+    "additionalProperties": False,
+}
 _DECISIONS = {
     "description": "Choices and remarks, by the ids that `assess` lists as `customer_decisions`.",
     "type": "object",
@@ -138,6 +152,16 @@ _DECISIONS = {
                 "description": "The speed up to which a confirmed restore holds.",
                 "type": ["integer", "string"],
                 "minimum": 1,
+            },
+            own_words.COVERS: {
+                "description": "The misses that the reply is about. It holds while none is worse.",
+                "type": "array",
+                "items": _COVERED_ROW,
+            },
+            own_words.COVERED_VMS: {
+                "description": "The listed VMs that those misses hit.",
+                "type": "array",
+                "items": _TEXT,
             },
         },
         "additionalProperties": False,

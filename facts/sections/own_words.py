@@ -25,6 +25,13 @@ from facts.sections.chosen_answers import (
     read_chosen_answer,
     read_names,
 )
+from facts.sections.covered_rows import (
+    CoveredRow,
+    covered_row_node,
+    names_node,
+    read_covered_row,
+    read_texts,
+)
 from facts.sections.signatures import MAX_SIGNATURES
 from facts.visible_text import spell_out_invisible_characters
 
@@ -35,6 +42,7 @@ MAX_BACKGROUND_LENGTH = 4000
 MAX_REMARK_LENGTH = MAX_TEXT_LENGTH
 MAX_REPLIES = 5000
 CONFIRMED_MBPS = "confirmed_mbps"
+COVERS, COVERED_VMS = "covers", "covered_vms"
 _CHECKSUM_LENGTH = 8
 _ANSWER_LISTS = ("changes", "side_changes", "held")
 _LINE_BREAK = re.compile("\r\n|[\n\r\v\f\x85\u2028\u2029]")
@@ -67,6 +75,9 @@ class Reply:
     replaced_choice: str = ""
     confirmed_mbps: int = 0
     """The sold speed up to which a confirmed restore holds; 0 for any, as in releases up to 1.8."""
+    covers: tuple[CoveredRow, ...] = ()
+    """The misses that were accepted or remarked on. Records up to 1.9 have only their id."""
+    covered_vms: tuple[str, ...] = ()
 
     @property
     def has_changed_design(self) -> bool:
@@ -133,6 +144,8 @@ def reply_fields(reply: Reply) -> dict[str, object]:
         "sites": [*reply.sites],
         "workloads": [*reply.workloads],
         **{key: [*map(chosen_answer_fields, getattr(reply, key))] for key in _ANSWER_LISTS},
+        COVERS: [*map(covered_row_node, reply.covers)],
+        COVERED_VMS: reply.covered_vms and names_node(reply.covered_vms),
     }
 
 
@@ -174,7 +187,8 @@ _READERS: Mapping[str, Callable[[str], str]] = {
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
     reader.report_unknown_keys(
-        fields, [*_READERS, "sites", "workloads", CONFIRMED_MBPS, *_ANSWER_LISTS]
+        fields,
+        [*_READERS, "sites", "workloads", CONFIRMED_MBPS, *_ANSWER_LISTS, COVERS, COVERED_VMS],
     )
     mbps = 0
     if CONFIRMED_MBPS in fields:
@@ -196,6 +210,10 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
         side_changes=answers("side_changes", "question"),
         held=answers("held", "question"),
         confirmed_mbps=mbps,
+        covers=tuple(
+            read_covered_row(reader, row) for row in reader.read_sequence(fields.get(COVERS))
+        ),
+        covered_vms=read_texts(reader, fields.get(COVERED_VMS)),
     )
 
 

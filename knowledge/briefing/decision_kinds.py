@@ -177,6 +177,14 @@ class Fault(Decision):
     fixes: tuple[Choice, ...] | None = field(default=None, compare=False, repr=False)
     raised_in: Advice | None = field(default=None, compare=False, repr=False)
     later_search: LaterSearch | None = field(default=None, compare=False, repr=False)
+    record_id: str = ""
+    """The id of the record that accepts it, or did so until it got worse."""
+    is_accepted: bool = False
+
+    @property
+    def id(self) -> str:
+        """The id of its record, which outlasts the figures; else that of its facts."""
+        return self.record_id or super().id
 
     @property
     def rows(self) -> list[Row]:

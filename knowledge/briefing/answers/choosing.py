@@ -33,8 +33,9 @@ from knowledge.briefing.choices.locality import (
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
 from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_by
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
-from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Trade
+from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Missed, Refused, Trade
 from knowledge.briefing.decisions import decisions_besides_misses
+from knowledge.briefing.plan.coverage import with_coverage
 from knowledge.briefing.plan.planning import decision_for_unlisted_id, plan_of
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, KEEP_DENIED
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -129,6 +130,10 @@ def design_with_choice(
             advice.design.own_words, record_of_keeping(advice, numbered, choice, subject)
         )
         return replace(stated_design(advice), own_words=words)
+    if choice.withdraws and choice.id == ACCEPT and not choice.raised:
+        # The record needs the miss, even where the budget has not reached it.
+        options = options_of(advice, numbered.asked_for())
+        choice = next((option for option in options if option.id == ACCEPT), choice)
     if has_inherited_results(advice):
         advice = replace(advice)  # a copy has no cached trials
     before = advice_before_choice(advice, choice.withdraws) if choice.withdraws else advice
@@ -198,8 +203,8 @@ def _with_record(
         )
     if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME):
         reply = _record_of_kept_option(after, decision, _plain_record(numbered, choice, subject))
-        if choice.raised and not isinstance(decision, Trade):  # a renaming may have changed it
-            reply_id = decision.id
+        if choice.raised and not (isinstance(decision, Trade) or reply.covers):
+            reply_id = decision.id  # a renaming may have changed it
     else:
         reply = with_recorded_changes(
             _about(decision, _plain_record(numbered, choice, subject)),
@@ -223,13 +228,21 @@ def record_of_keeping(
     advice: Advice, numbered: NumberedDecision, choice: Choice, subject: str
 ) -> Reply:
     """Return the record of keeping the design as it stands. The remark stays."""
-    if numbered.reply.choice == choice.id:
+    if numbered.reply.choice == choice.id and numbered.is_made:
         return numbered.reply
     if choice.id == KEEP_DENIED:  # the denial goes on holding for its sites
         return replace(numbered.reply, choice=choice.id, changes=(), side_changes=(), held=())
     return _record_of_kept_option(
         advice, numbered.decision, _plain_record(numbered, choice, subject)
     )
+
+
+def record_of_remark(advice: Advice, numbered: NumberedDecision, reply: Reply) -> Reply:
+    """Return a reply that, if it is only a remark on a miss, follows that miss through edits."""
+    decision = numbered.decision
+    if reply.answer or reply.choice or not isinstance(decision, Refused | Missed):
+        return reply
+    return with_coverage(reply, advice, decision)
 
 
 def _plain_record(numbered: NumberedDecision, choice: Choice, subject: str) -> Reply:
@@ -246,7 +259,9 @@ def _about(decision: Decision, reply: Reply) -> Reply:
 
 
 def _record_of_kept_option(advice: Advice, decision: Decision, reply: Reply) -> Reply:
-    """Add the proposals that make up a kept option of a trade, so that no new default moves it."""
+    """Add what is kept: the rows of a miss, or the proposals of a trade, so no default moves it."""
+    if isinstance(decision, Refused | Missed):
+        return with_coverage(reply, advice, decision)
     entry = trades_by_topic().get(decision.topic)
     if entry is None or reply.choice not in entry.choices:
         return reply

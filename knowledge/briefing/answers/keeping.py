@@ -13,8 +13,9 @@ from knowledge.briefing.choices.guest_clusters import records_keeping_guest_clus
 from knowledge.briefing.choices.outcomes import ChoiceEffect
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.decisions import known_customer_decisions
+from knowledge.briefing.plan.accepted_misses import accepted_misses
 from knowledge.briefing.plan.causes import causes_of
-from knowledge.briefing.plan.planning import ids_of_accepted_misses, known_fixes_of
+from knowledge.briefing.plan.planning import known_fixes_of
 from knowledge.estate.assessment.answered_conditions import asked_conditions
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.lasting_results import ChangeOfWords, inherit_results
@@ -77,7 +78,7 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
 
 
 def _change_between(earlier: OwnWords, later: OwnWords) -> ChangeOfWords:
-    if ids_of_accepted_misses(earlier) != ids_of_accepted_misses(later):
+    if accepted_misses(earlier) != accepted_misses(later):
         return ChangeOfWords.ACCEPTED_MISS
     was, now = (
         {key: replace(reply, remark="", subject="") for key, reply in words.answered.items()}

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from facts.cluster_plan import cluster_names_by_site
 from facts.question_bank import by_id
 from facts.sections.chosen_answers import ChosenAnswer
+from facts.sections.covered_rows import CoveredRow
 from facts.sections.own_words import Reply
 from knowledge.advice import Advice
 from knowledge.briefing.answers.replies import (
@@ -46,9 +46,21 @@ def replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[s
             replaced=names.later_name("site", answer.replaced) if is_site else answer.replaced,
         )
 
+    def renamed_row(row: CoveredRow) -> CoveredRow:
+        return replace(
+            row,
+            workload=names.later_name("workload", row.workload),
+            site=names.later_name("site", row.site),
+            cluster=names.clusters.get(row.cluster, row.cluster),
+            link=names.later_name("link", row.link),
+            lost_sites=tuple(sorted(names.later_name("site", name) for name in row.lost_sites)),
+        )
+
     return {
         key: replace(
             reply,
+            covers=tuple(map(renamed_row, reply.covers)),
+            covered_vms=tuple(names.machines.get(name, name) for name in reply.covered_vms),
             sites=tuple(names.later_name("site", name) for name in reply.sites),
             workloads=tuple(names.later_name("workload", name) for name in reply.workloads),
             changes=tuple(map(renamed, reply.changes)),
@@ -73,7 +85,7 @@ def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str
 
     A decision that asks for something else by now has no new id.
     """
-    new_names = {old: new for old, new in _old_and_new_names(before, after, names) if old != new}
+    new_names = {old: new for old, new in _old_and_new_names(names) if old != new}
     # Both sides are translated, because a site and a workload may have the same name.
     old_ids, new_ids = (
         {
@@ -93,17 +105,11 @@ def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str
     return moved
 
 
-def _old_and_new_names(before: Advice, after: Advice, names: Names) -> Iterator[tuple[str, str]]:
+def _old_and_new_names(names: Names) -> Iterator[tuple[str, str]]:
     """Yield the changed names, and those of the links, clusters and VMs that are made from them."""
     yield from ((old, new) for (_, old), new in names.new_names.items())
-    old_clusters, new_clusters = map(cluster_names_by_site, (before.design, after.design))
-    for old, new in names.sites.items():
-        yield from zip(old_clusters[old], new_clusters[new], strict=False)
-    later_machines = {own.name: own.machines for own in after.design.workloads}
-    for was in before.design.workloads:
-        machines = later_machines.get(names.later_name("workload", was.name), ())
-        for old_vm, new_vm in zip(was.machines, machines, strict=False):
-            yield old_vm.name, new_vm.name
+    yield from names.clusters.items()
+    yield from names.machines.items()
 
 
 def _with_new_names(fact: object, new_names: Mapping[str, str]) -> object:

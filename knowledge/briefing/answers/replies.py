@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from facts.sections.own_words import (
     ACCEPTED,
@@ -17,16 +18,21 @@ from facts.sections.signatures import words_of_key
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
 from knowledge.briefing.choices import described_points
+from knowledge.briefing.choices.needed_steps import problems_covered
 from knowledge.briefing.decision_kinds import (
     ACCEPT,
     CURED_TOPICS,
     Choice,
     Conditional,
     Decision,
+    Fault,
     Trade,
 )
 from knowledge.briefing.decisions import customer_decisions_for
 from knowledge.briefing.failures.single_points import single_points_of_failure
+from knowledge.briefing.plan.accepted_misses import accepted_misses
+from knowledge.briefing.plan.coverage import Coverage, symptoms_of
+from knowledge.briefing.plan.earlier_ids import decision_behind_id
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.answered_conditions import (
     ADD,
@@ -38,6 +44,7 @@ from knowledge.estate.assessment.provisos import ON_PARTS, Proviso
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.changes import Point
+from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.search.methods.designs import chosen_method, is_method_chosen_by_user
 from knowledge.tables.choices import trades_by_topic
 
@@ -56,7 +63,7 @@ class NumberedDecision:
     decision: Decision
     reply: Reply
     earlier_id: str = ""
-    """The id under which its reply is stored, if its misses were grouped otherwise then."""
+    """The id under which its reply is stored, if its misses were other ones then."""
     is_asked_for: bool = False
 
     def words_with_reply(self, words: OwnWords, reply: Reply) -> OwnWords:
@@ -66,6 +73,8 @@ class NumberedDecision:
     @property
     def is_made(self) -> bool:
         """Whether the customer has chosen the design as it stands."""
+        if self.reply.covers and isinstance(self.decision, Fault):
+            return self.decision.is_accepted
         if self.reply.choice:
             return self.reply.choice == self.decision.current
         return self.reply.answer == _answer_meaning_current_choice(self.decision)
@@ -194,10 +203,36 @@ def _was_raised_against_advice(decision: Decision, reply: Reply) -> bool:
     )
 
 
-def ids_standing_for(advice: Advice, earlier_id: str) -> tuple[str, ...]:
-    """Return the open decisions on the misses of a stored id, which are now grouped otherwise."""
-    plan = plan_of(advice)
-    return plan.ids_by_earlier_id.get(earlier_id, ()) if plan else ()
+def ids_standing_for(advice: Advice, stored_id: str) -> tuple[str, ...]:
+    """Return the open decisions on the misses of a stored id that nothing was decided under."""
+    if topic_of_id(stored_id) not in CURED_TOPICS:
+        return ()
+    return tuple(_ids_standing_for(advice, stored_id))
+
+
+def _ids_standing_for(advice: Advice, stored_id: str) -> Iterator[str]:
+    words, plan = advice.design.own_words, plan_of(advice)
+    reply = words.replies.get(stored_id, _NO_REPLY)
+    is_fix = reply.replaced_choice or (
+        reply.has_changed_design and design_agrees_with(advice.design, reply)
+    )
+    if not plan or is_fix or stored_id in accepted_misses(words):
+        return
+    if any(decision.id == stored_id for decision in plan.decisions):
+        return
+    if reply.covers:
+        coverage = Coverage(reply)
+        for decision in plan.decisions:
+            if any(map(coverage.has_cause, symptoms_of(advice, decision))):
+                yield decision.id
+        return
+    search = partial(decision_behind_id, advice, stored_id, plan.decisions)
+    if earlier := cached_until_accepting(advice, f"faults behind {stored_id}", search):
+        problems = problems_covered(advice, earlier)
+        for decision in plan.decisions:
+            faults = decision, *decision.settles
+            if any(problems & problems_covered(advice, fault) for fault in faults):
+                yield decision.id
 
 
 def decisions_on_single_points(advice: Advice) -> Iterator[Trade]:

@@ -113,7 +113,9 @@ def _matched_with_today(
     waiting = {own.id: own for own in numbered_decisions(advice)}
     same_id = {own.id: waiting.pop(own.id) for own in recorded if own.id in waiting}
     for signed in recorded:
-        if regrouped := () if signed.is_made else ids_standing_for(advice, signed.id):
+        is_as_signed = signed.is_made or signed.id in same_id
+        is_renamed = any(one.now in (*signed.sites, *signed.workloads) for one in names.renamed)
+        if regrouped := () if is_as_signed or is_renamed else ids_standing_for(advice, signed.id):
             parts = (waiting.pop(key) for key in regrouped if key in waiting)
             yield from (replace(signed, id=own.id, reply=own.reply, today=own) for own in parts)
             continue

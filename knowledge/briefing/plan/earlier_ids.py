@@ -1,7 +1,9 @@
-"""Finds the rows for which an earlier release gave out the id of a miss or a refusal.
+"""Compatibility: finds the rows for which release 1.7 to 1.9 gave out the id of a miss or refusal.
 
-Such an id is a checksum of the rows that one fix cured. The fixes have changed since, so likely
-sets of rows are tried against the checksum. A set is an integer with one bit for each fact.
+Their records hold only that id, a checksum of the rows that one fix cured, and the fixes have
+changed since. This module says which sets of rows are likely; it needs the causes, so it cannot
+stand beside ``facts.earlier.id_checksums``, which tries them. It also serves an id that is passed
+to ``choose`` and is no longer listed. A record that stores its rows is read by ``coverage``.
 """
 
 from __future__ import annotations
@@ -11,10 +13,10 @@ from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import reduce
-from hashlib import sha256
 from itertools import chain, islice
-from operator import getitem, or_
+from operator import or_
 
+from facts.earlier.id_checksums import first_match, likely_sets, subsets
 from facts.sections.own_words import id_from_topic_and_facts, topic_of_id
 from knowledge.advice import Advice
 from knowledge.briefing.decision_kinds import CURED_TOPICS, LaterSearch, Missed, Refused, Remedy
@@ -33,10 +35,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_changes import is_shortage
 from knowledge.search.trials import is_small_design
 
-_MAX_SETS = 70_000
-"""The checksum has 32 bits, so a wrong set matches in about one of 60,000 searches."""
 _MAX_HASHED_BYTES = 110_000_000
-_MAX_COMBINATIONS = 1_000_000
 _MAX_ROWS_FOR_ALL_SETS = 16
 _LIKELY_BEFORE_ALL_SETS = 2**10
 _TIGHT_RTO = {Event.HOST: 300, Event.SITE: 900}
@@ -170,72 +169,17 @@ def rows_behind_id(
     bits = {row: bit_by_line[line] for row, line in line_by_row.items() if line not in fixed}
     always = _union(bit_by_line[line] for line in fixed)
     hints = [_union(bits.get(row, 0) for row in group) for group in known_groups]
-    sets = _likely_sets(_cost_by_class(bits, blueprint))
+    sets = likely_sets(_cost_by_class(bits, blueprint))
     max_bytes = _MAX_HASHED_BYTES
     if len(bits) <= _MAX_ROWS_FOR_ALL_SETS:
-        sets = chain(islice(sets, _LIKELY_BEFORE_ALL_SETS), _subsets(_union(bits.values())))
+        sets = chain(islice(sets, _LIKELY_BEFORE_ALL_SETS), subsets(_union(bits.values())))
         max_bytes *= 4  # enough for all sets, also beside the rows of a refusal
-    found = _first_match(
-        decision_id, lines, (always | own for own in chain(hints, sets)), max_bytes
-    )
+    found = first_match(decision_id, lines, (always | own for own in chain(hints, sets)), max_bytes)
     return None if found is None else tuple(row for row, bit in bits.items() if bit & found)
 
 
 def _union(sets: Iterable[int]) -> int:
     return reduce(or_, sets, 0)
-
-
-class _JoinedLines(dict[int, bytes]):
-    """The text that each byte of a set selects from eight lines, joined when first needed."""
-
-    def __init__(self, lines: Sequence[str]) -> None:
-        self._lines = [f"\n{line}".encode("ascii") for line in lines]
-
-    def __missing__(self, byte: int) -> bytes:
-        self[byte] = b"".join(line for place, line in enumerate(self._lines) if byte >> place & 1)
-        return self[byte]
-
-
-def _first_match(
-    decision_id: str, lines: Sequence[str], sets: Iterable[int], max_bytes: int
-) -> int | None:
-    """Return the first set with the id. ``id_from_topic_and_facts`` is too slow for so many."""
-    checksum, hashed = decision_id.rpartition("-")[2], 0
-    parts = [_JoinedLines(lines[start : start + 8]) for start in range(0, len(lines), 8)]
-    for own in islice(sets, _MAX_SETS):
-        text = b"".join(map(getitem, parts, own.to_bytes(len(parts), "little")))
-        if sha256(text[1:]).hexdigest()[:8] == checksum:
-            return own
-        hashed += len(text) + 8 * len(lines)  # skipping a line takes time too
-        if hashed > max_bytes:
-            break
-    return None
-
-
-def _likely_sets(costs: Mapping[int, int]) -> Iterator[int]:
-    """Yield the sets that adding and removing classes gives, each once and the cheapest first."""
-    yield 0
-    seen, by_cost, combined = {0}, [[0]], 0
-    highest = max(costs.values(), default=1)
-    while any(by_cost[-highest:]):
-        level: list[int] = []
-        for members, cost in costs.items():
-            cheaper = by_cost[-cost] if cost <= len(by_cost) else []
-            new = [own for other in cheaper if (own := other ^ members) not in seen]
-            yield from new
-            seen.update(new)
-            level += new
-            combined += len(cheaper)
-            if combined > _MAX_COMBINATIONS:
-                return
-        by_cost.append(level)
-
-
-def _subsets(whole: int) -> Iterator[int]:
-    own = whole
-    while own:
-        yield own
-        own = (own - 1) & whole
 
 
 def _cost_by_class(bits: Mapping[Row, int], blueprint: Blueprint) -> dict[int, int]:

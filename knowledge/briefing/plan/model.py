@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 
 from knowledge.advice import Advice
@@ -24,8 +23,6 @@ class Plan:
     decisions: tuple[Refused | Missed, ...]
     after: Advice
     accepted: tuple[Refused | Missed, ...]
-    ids_by_earlier_id: Mapping[str, tuple[str, ...]]
-    """The decisions that now stand for a stored id under which nothing was decided."""
     budget_left: int
 
     @property

@@ -27,7 +27,7 @@ class OpenFaults:
 
         The cause may have been raised after earlier steps. Its decision names today's rows.
         """
-        cause = self._as_raised_today(cause)
+        record_id, cause = cause.record_id, self._as_raised_today(cause)
         remedies = [
             replace(remedy, rows=rows)
             for remedy in cause.remedies
@@ -46,12 +46,13 @@ class OpenFaults:
                 remedies += (replace(remedy, cured_along=True) for remedy in cured)
         decision = with_remedies(self._advice, cause, remedies)
         findings = decision.findings.union(*(own.findings for own in settles))
-        return replace(decision, settles=tuple(settles), findings=findings)
+        return replace(decision, settles=tuple(settles), findings=findings, record_id=record_id)
 
     def withhold(self, decision: Refused | Missed) -> None:
         """Keep the faults of a finished decision from all further ones."""
         for own in (decision, *decision.settles):
-            self._take_rows(own.rows)
+            # A row that was raised after a step leaves today's row with that step.
+            self._take_rows(row for row in own.rows if row in self._rows.get(problem_key(row), ()))
             if isinstance(own, Refused):
                 self._take_refusal(own)
 

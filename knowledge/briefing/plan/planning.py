@@ -2,26 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from facts.sections.own_words import DECLINED, OwnWords, topic_of_id
-from facts.sections.signatures import words_of_key
-from facts.versions.recorded_choices import design_agrees_with
+from facts.sections.own_words import Reply, topic_of_id
 from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import (
     advice_after_fixes,
-    problems_covered,
     problems_of,
 )
 from knowledge.briefing.decision_kinds import (
-    ACCEPT,
     CURED_TOPICS,
     Choice,
     LaterSearch,
     Missed,
     Refused,
 )
+from knowledge.briefing.plan.accepted_misses import accepted_misses
 from knowledge.briefing.plan.budget import Budget
 from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.earlier_ids import decision_behind_id
@@ -65,30 +62,17 @@ def known_fixes_of(advice: Advice) -> list[Choice]:
     return [fix for cause in causes for fix in cause.fixes or ()]
 
 
-def ids_of_accepted_misses(words: OwnWords) -> set[str]:
-    """Return the ids of the misses that the customer lives with. Release 1.6 had no choices."""
-    return {
-        key
-        for key, reply in words.replies.items()
-        if topic_of_id(key) in CURED_TOPICS
-        if reply.choice == ACCEPT or (not reply.choice and reply.answer == DECLINED)
-    }
-
-
 def _find_plan(advice: Advice) -> Plan:
-    accepted_ids = ids_of_accepted_misses(advice.design.own_words)
-    plan, looked_up = _plan_beside(advice, accepted_ids, ()), dict[str, Refused | Missed | None]()
+    records = accepted_misses(advice.design.own_words)
+    earlier_ids = {key for key, reply in records.items() if not reply.covers}
+    plan, looked_up = _plan_beside(advice, records, ()), dict[str, Refused | Missed | None]()
     # Leaving rows alone may regroup the others, so that a further id no longer matches.
-    while unmatched := accepted_ids.difference(looked_up, (own.id for own in plan.accepted)):
+    while unmatched := earlier_ids.difference(looked_up, (own.id for own in plan.accepted)):
         found = {key: decision_for_unlisted_id(advice, key, plan) for key in sorted(unmatched)}
         looked_up |= found
         if any(found.values()):
-            plan = _plan_beside(advice, accepted_ids, filter(None, looked_up.values()))
-    listed = (own.id for own in plan.decisions)
-    earlier = sorted(_stored_ids_without_a_fix(advice).difference(accepted_ids, listed))
-    return replace(
-        plan, ids_by_earlier_id={key: _ids_standing_for(advice, key, plan) for key in earlier}
-    )
+            plan = _plan_beside(advice, records, filter(None, looked_up.values()))
+    return plan
 
 
 def decision_for_unlisted_id(
@@ -106,52 +90,22 @@ def decision_for_unlisted_id(
 
 
 def _whole_plan(advice: Advice) -> Plan:
-    accepted_ids = ids_of_accepted_misses(advice.design.own_words)
+    records = accepted_misses(advice.design.own_words)
     budget = Budget(advice, is_unlimited=True)
-    return _plan_from(StepSearch(advice, accepted_ids=accepted_ids, budget=budget).run())
-
-
-def _stored_ids_without_a_fix(advice: Advice) -> set[str]:
-    design = advice.design
-    signed = (
-        word
-        for own in design.signed[-1:]
-        for key, _ in own.decided
-        for word in words_of_key(key)[:1]
-    )
-    fixed = (
-        key
-        for key, reply in design.own_words.replies.items()
-        if reply.has_changed_design and design_agrees_with(design, reply)
-    )
-    stored = {
-        key for key in (*design.own_words.replies, *signed) if topic_of_id(key) in CURED_TOPICS
-    }
-    return stored.difference(fixed)
-
-
-def _ids_standing_for(advice: Advice, earlier_id: str, plan: Plan) -> tuple[str, ...]:
-    if (earlier := decision_behind_id(advice, earlier_id, plan.decisions)) is None:
-        return ()
-    problems = problems_covered(advice, earlier)
-    return tuple(
-        decision.id
-        for decision in plan.decisions
-        if any(problems & problems_covered(advice, own) for own in (decision, *decision.settles))
-    )
+    return _plan_from(StepSearch(advice, records=records, budget=budget).run())
 
 
 def _plan_beside(
-    advice: Advice, accepted_ids: set[str], accepted: Iterable[Refused | Missed]
+    advice: Advice, records: Mapping[str, Reply], accepted: Iterable[Refused | Missed]
 ) -> Plan:
     # A file that is opened also searches without its accepted misses first, and so gets the same.
     search = cached_across_keeping(advice, _FIRST_SEARCH, lambda: StepSearch(advice).run())
-    if accepted_ids:
+    if records:
         # The trials of the first search are remembered, but know nothing that was decided since.
         is_current = decided_answers(search.start.design) == decided_answers(advice.design)
         search = StepSearch(
             search.start if is_current else advice,
-            accepted_ids=accepted_ids,
+            records=records,
             accepted=accepted,
             known=search.fixes_by_problems,
         ).run()
@@ -184,7 +138,6 @@ def _plan_from(search: StepSearch) -> Plan:
         tuple(decisions),
         after=state,
         accepted=kept,
-        ids_by_earlier_id={},
         budget_left=search.budget.left,
     )
 

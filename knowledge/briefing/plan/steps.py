@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence, Set
+from collections.abc import Hashable, Iterable, Mapping, Sequence, Set
 from dataclasses import replace
 from typing import Self
 
+from facts.sections.own_words import Reply
 from knowledge.advice import Advice
 from knowledge.briefing.choices.fixes import offered_fixes, tried_fix
 from knowledge.briefing.choices.needed_steps import (
@@ -18,6 +19,7 @@ from knowledge.briefing.choices.needed_steps import (
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.accepted_misses import Acceptances, accepted_decision
 from knowledge.briefing.plan.budget import Budget
 from knowledge.briefing.plan.causes import (
     causes_of,
@@ -41,8 +43,9 @@ KnownFixes = Mapping[Hashable, Refused | Missed]
 class StepSearch:
     """Works through the causes of a design. ``state`` is the design after the ``found`` ones.
 
-    It leaves alone the misses that are ``accepted``, and those that turn out to have one of the
-    ``accepted_ids``. Fixes that are ``known`` from another search are tried before any other.
+    It leaves alone the misses that the ``records`` cover. A record of 1.9 or earlier has only an
+    id, which a cause may turn out to have; else the caller looks it up, as ``accepted``.
+    Fixes that are ``known`` from another search are tried before any other.
     A cause that only has ``postponed`` problems is listed without a search.
     """
 
@@ -50,7 +53,7 @@ class StepSearch:
         self,
         advice: Advice,
         *,
-        accepted_ids: Collection[str] = (),
+        records: Mapping[str, Reply] | None = None,
         accepted: Iterable[Refused | Missed] = (),
         known: KnownFixes | None = None,
         postponed: Set[Hashable] = frozenset(),
@@ -61,8 +64,10 @@ class StepSearch:
         self.accepted: list[Refused | Missed] = []
         self.fixes_by_problems: dict[Hashable, Refused | Missed] = {}
         self.budget = budget or Budget(advice)
-        self._accepted_ids, self._known, self._postponed = accepted_ids, known or {}, postponed
+        self._known, self._postponed = known or {}, postponed
+        self._earlier_ids = {key for key, reply in (records or {}).items() if not reply.covers}
         self._faults = OpenFaults(advice)
+        self._acceptances = Acceptances(records or {}, self._faults)
         self._left_alone: set[Hashable] = set()
         self._settled: set[Hashable] = set()
         self._searched: dict[str, Refused | Missed] = {}
@@ -70,6 +75,7 @@ class StepSearch:
         for decision in accepted:
             self._faults.withhold(decision)
             self._accept(decision)
+        self._leave_covered_alone()
 
     def run(self) -> Self:
         """Take all fixes, then the concessions, and last list what is left without a fix.
@@ -88,7 +94,29 @@ class StepSearch:
         if not (self._has_step and self._causes_to_search(waiting)):
             self._take_concessions()
         self._list_the_rest()
+        self._list_the_accepted()
         return self
+
+    def _leave_covered_alone(self) -> None:
+        self._left_alone |= self._acceptances.take_covered(self.state, self._left_alone)
+
+    def _list_the_accepted(self) -> None:
+        """Give each record its decision. The fixes that it declines have a budget of their own."""
+        states = [cause.raised_in for cause in self._known.values() if cause.raised_in]
+        self._acceptances.settle_the_rest(self.start, states)
+        for place, key in self._acceptances.record_id_by_place().items():
+            self.found[place] = replace(self.found[place], record_id=key)
+        budget = Budget(self.start)
+        for key, record in self._acceptances.held.items():
+            state, others = self._acceptances.state_to_search(key, self.state, self._known.values())
+            searched = StepSearch(state, known=self._known, budget=budget).first_cause(others)
+            self.accepted.append(accepted_decision(self.start, key, record, searched))
+
+    def first_cause(self, left_alone: Set[Hashable]) -> Refused | Missed | None:
+        """Return the first cause beside some problems, with its fixes; None beyond the budget."""
+        self._left_alone |= left_alone
+        cause = self._next_cause(set())
+        return self._with_like_concessions(cause) if cause and cause.has_recommended_fix else cause
 
     def _take_concessions(self) -> None:
         waiting: set[Hashable] = set()
@@ -219,17 +247,19 @@ class StepSearch:
         decision = self._faults.take(cause)
         # A cause that comes back is charged again, so every plan ends.
         self._searched.pop(cause.id, None)
-        if decision.id in self._accepted_ids:
+        if decision.id in self._earlier_ids:
             self.budget.refund(cause)
             self._accept(decision)
             return
+        self._acceptances.note_open(self.state, cause, decision)
         self.found.append(cause)
         if cause.has_recommended_fix:
             self._settled |= cause.best_fix.trial.settled
             self.state = cause.best_fix.trial.after
+            self._leave_covered_alone()
 
     def _accept(self, decision: Refused | Missed) -> None:
-        self.accepted.append(decision)
+        self.accepted.append(replace(decision, is_accepted=True))
         self._left_alone.update(*map(self._problems_of, (decision, *decision.settles)))
 
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from itertools import combinations
+from functools import cached_property
+from itertools import chain, combinations
 
 from facts import dependencies, tiers
+from facts.cluster_plan import cluster_names_by_site
 from facts.design import Design, Entity, Link
 from facts.question_bank import Question, Value, by_id
 from facts.versions.signed_versions import signed_entities_by_present_name
@@ -53,6 +55,25 @@ class Names:
         self.added = tuple(subject for subject in are if subject not in were)
         self.removed = tuple(old for subject, old in were.items() if subject not in are)
         self._passing = frozenset((*self.added, *self.removed))
+        self._before, self._after = before, after
+
+    @cached_property
+    def clusters(self) -> dict[str, str]:
+        """The later name of each cluster of a renamed site, by its earlier name."""
+        were, are = map(cluster_names_by_site, (self._before, self._after))
+        pairs = (zip(were[old], are[new], strict=False) for old, new in self.sites.items())
+        return dict(chain.from_iterable(pairs))
+
+    @cached_property
+    def machines(self) -> dict[str, str]:
+        """The later name of each listed VM, where its workload has as many VMs as before."""
+        later = {workload.name: workload.machines for workload in self._after.workloads}
+        pairs = (
+            zip(was.machines, now, strict=True)
+            for was in self._before.workloads
+            if len(now := later.get(self.later_name("workload", was.name), ())) == len(was.machines)
+        )
+        return {old.name: new.name for old, new in chain.from_iterable(pairs)}
 
     def later_name(self, subject: str, name: str) -> str:
         """Return the name in the later design for a name in the earlier design."""

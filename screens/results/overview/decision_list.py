@@ -14,6 +14,7 @@ from knowledge.briefing.answers.agreement import Agreement
 from knowledge.briefing.answers.choosing import (
     choices_as_proposed,
     record_of_keeping,
+    record_of_remark,
 )
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions, open_decisions
 from knowledge.briefing.decision_kinds import Choice
@@ -97,7 +98,7 @@ def _show_decision(advice: Advice, text: DecisionText) -> None:
         reply = words.replies.get(numbered.id, numbered.reply)
         subject = reply.subject or shorten_to_reply_subject(text.question)
         reply = replace(reply, remark=normalize_remark_to_one_line(typed), subject=subject)
-        save_own_words(numbered.words_with_reply(words, reply))
+        save_own_words(numbered.words_with_reply(words, record_of_remark(advice, numbered, reply)))
 
     caveat = in_small_letters(prose(text.caveat)) if text.caveat else ""
     st.markdown(f"**{numbered.number}\\. {escaped(text.question)}** {caveat}")

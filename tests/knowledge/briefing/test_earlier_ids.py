@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
+from facts.earlier import id_checksums
 from facts.sections.own_words import id_from_topic_and_facts
 from hyperv_ha_advisor import assess
-from knowledge.briefing.plan import earlier_ids
 from knowledge.briefing.plan.earlier_ids import rows_behind_id
 from knowledge.estate.assessment.causes import Cause
 from knowledge.estate.assessment.model import Measure, Row, Status
@@ -107,7 +107,7 @@ def test_an_id_lapses_when_a_fact_changes(blueprint):
 @pytest.mark.parametrize("count", [24, 3000])
 def test_the_search_for_a_lapsed_id_is_bounded(blueprint, monkeypatch, count):
     sizes = []
-    monkeypatch.setattr(earlier_ids, "sha256", lambda text: sizes.append(len(text)) or sha256())
+    monkeypatch.setattr(id_checksums, "sha256", lambda text: sizes.append(len(text)) or sha256())
     facts = facts_of_misses(count, Random(6))
     assert rows_behind_id("missed-00000000", facts, blueprint=blueprint) is None
     assert 0 < len(sizes) <= 2**17
