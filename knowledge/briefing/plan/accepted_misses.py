@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
+from itertools import chain
 
 from facts.sections.own_words import DECLINED, OwnWords, Reply, topic_of_id
 from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import problem_key, problems_covered
-from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Missed, Refused, Remedy
+from knowledge.briefing.decision_kinds import ACCEPT, CURED_TOPICS, Missed, Refused
 from knowledge.briefing.plan.causes import causes_of, missed_decision, with_remedies
 from knowledge.briefing.plan.coverage import Coverage, diagnosed, symptoms_of
 from knowledge.briefing.plan.open_faults import OpenFaults
@@ -93,30 +94,31 @@ class Acceptances:
         """Return the record that each reopened decision carries on, by the decision's place."""
         return {place: key for key, place in reversed(self._reopened.items())}
 
-    def state_to_search(
+    def cause_to_fix(
         self, key: str, last: Advice, known: Iterable[Refused | Missed]
-    ) -> tuple[Advice, set[Hashable]]:
-        """Return the design in which to fix a record's cause, and the other problems there.
+    ) -> tuple[Advice, Refused | Missed, set[Hashable]]:
+        """Return the design in which to fix a record's cause, that cause, and the other problems.
 
-        That is the ``last`` of the plan, unless the cause is gone there, or hidden by another
+        The design is the ``last`` of the plan, unless the cause is gone there, or hidden by an
         accepted miss. The ``known`` causes are those of the plan without any.
         """
         record, coverage = self.held[key], self._coverages[key]
 
-        def shown_by(state: Advice, causes: Iterable[Refused | Missed]) -> set[str]:
-            symptoms = (one for cause in causes for one in symptoms_of(state, cause))
-            return {one.facts.cause for one in symptoms if coverage.has_cause(one)}
+        def main_causes(state: Advice, cause: Refused | Missed) -> set[str]:
+            symptoms = filter(coverage.is_main_cause, symptoms_of(state, cause))
+            return {symptom.facts.cause for symptom in symptoms}
 
-        def others_in(state: Advice) -> set[Hashable]:
-            return _problems_in(state, causes_of(state)) - record.problems
+        def candidates(state: Advice) -> Iterator[tuple[Advice, Refused | Missed, set[Hashable]]]:
+            others = _problems_in(state, causes_of(state)) - record.problems
+            return ((state, cause, others) for cause in causes_of(state, without=others))
 
-        at_last = shown_by(last, causes_of(last, without=others_in(last)))
-        state = last if at_last else record.state
-        for cause in known:
-            if cause.raised_in and (shown := shown_by(cause.raised_in, [cause])):
-                state = state if shown & at_last else cause.raised_in
-                break
-        return state, others_in(state)
+        raised = ((one.raised_in, one) for one in known if one.raised_in)
+        state, first = next((pair for pair in raised if main_causes(*pair)), (record.state, None))
+        wanted = main_causes(state, first) if first else set()
+        for found in chain(candidates(last), candidates(state)):
+            if (shown := main_causes(*found[:2])) and (shown & wanted or not first):
+                return found
+        return next(candidates(record.state))
 
     def _waiting(self) -> list[str]:
         return [key for key in self._coverages if key not in (*self.held, *self._reopened)]
@@ -142,15 +144,23 @@ def accepted_decision(
     advice: Advice, record_id: str, record: HeldRecord, searched: Refused | Missed | None
 ) -> Refused | Missed:
     """Return one decision for the faults of a record, with the fixes of its ``searched`` cause."""
-    first, *others = record.parts
-    to_cure = {*map(problem_key, searched.rows_to_cure if searched else first.rows_to_cure)}
+    to_cure = {*map(problem_key, (searched or record.parts[0]).rows_to_cure)}
+    first, *others = sorted(
+        record.parts, key=lambda part: not (searched and _is_same_fault(part, searched))
+    )
     settles: list[Refused | Missed] = [part for part in others if isinstance(part, Refused)]
-    further = [*_remedies_of_misses(others, to_cure)]
-    if further and isinstance(first, Refused) and not first.is_for_missed_target:
-        plain = [replace(remedy, cured_along=False) for remedy in further]
-        settles.append(missed_decision(advice, plain))
-        further = []
-    decision = with_remedies(advice, first, [*first.remedies, *further])
+    further = [remedy for part in others if isinstance(part, Missed) for remedy in part.remedies]
+    if isinstance(first, Refused) and not first.is_for_missed_target:
+        decision: Refused | Missed = first
+        settles += [missed_decision(advice, further)] if further else []
+    else:
+        remedies = [*first.remedies, *further]
+        if any(problem_key(remedy.rows[0]) in to_cure for remedy in remedies):
+            remedies = [
+                replace(remedy, cured_along=problem_key(remedy.rows[0]) not in to_cure)
+                for remedy in remedies
+            ]
+        decision = with_remedies(advice, first, sorted(remedies, key=lambda one: one.cured_along))
     return replace(
         decision,
         settles=tuple(settles),
@@ -163,8 +173,7 @@ def accepted_decision(
     )
 
 
-def _remedies_of_misses(
-    parts: Iterable[Refused | Missed], to_cure: Set[Hashable]
-) -> Iterator[Remedy]:
-    for remedy in (one for part in parts if isinstance(part, Missed) for one in part.remedies):
-        yield replace(remedy, cured_along=problem_key(remedy.rows[0]) not in to_cure)
+def _is_same_fault(part: Refused | Missed, cause: Refused | Missed) -> bool:
+    if isinstance(part, Refused) and isinstance(cause, Refused):
+        return not set(part.names).isdisjoint(cause.names)
+    return not {*map(problem_key, part.rows)}.isdisjoint(map(problem_key, cause.rows_to_cure))

@@ -8,18 +8,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from math import ceil, inf
 
 from facts.sections.covered_rows import CoveredRow
 from facts.sections.own_words import Reply
 from knowledge.advice import Advice
-from knowledge.briefing.choices.needed_steps import problem_key, problems_covered
+from knowledge.briefing.choices.needed_steps import problem_key, problems_covered, problems_raised
 from knowledge.briefing.decision_kinds import Missed, Refused
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.outcomes.recoveries import round_up_duration
 from knowledge.briefing.plan.causes import causes_of, with_remedies
 from knowledge.estate.assessment.model import TIMES, Measure, Row, Status
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Origin
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.explain.obstacles import Obstacle, obstacles_to_design
 from knowledge.search.candidate_changes import is_shortage
@@ -60,6 +61,11 @@ class Coverage:
     def __init__(self, reply: Reply) -> None:
         self._stored = group_by_key((_requirement(row), row) for row in reply.covers)
         self._vm_names = frozenset(reply.covered_vms)
+        self._first = _requirement(reply.covers[0])
+
+    def is_main_cause(self, symptom: Symptom) -> bool:
+        """Tell whether a symptom shows the cause whose fix was declined. That is stored first."""
+        return _requirement(symptom.facts) == self._first and self.has_cause(symptom)
 
     def has_requirement(self, symptom: Symptom) -> bool:
         """Tell whether the record is about the same requirement and event, for any cause."""
@@ -129,9 +135,11 @@ def with_coverage(reply: Reply, advice: Advice, decision: Refused | Missed) -> R
         chosen += (one for one in hidden if _requirement_and_cause(one) not in told)
         left += left_later
     stored = {one.facts for one in chosen} | {_as_open(one.facts) for one in left}
+    to_cure = problems_raised(advice, decision)
+    main = {one.facts for one in chosen if one.problem in to_cure}
     return replace(
         reply,
-        covers=tuple(sorted(stored, key=_place_in_file)),
+        covers=tuple(sorted(stored, key=partial(_place_in_file, main))),
         covered_vms=tuple(sorted({name for one in chosen for name in one.vm_names})),
     )
 
@@ -205,13 +213,17 @@ def _reduced_to(
 def _vms_hit(
     blueprint: Blueprint, workload: str, names: Sequence[str] = ()
 ) -> tuple[int | None, frozenset[str]]:
-    """Return their number, and the names of listed ones. A copy elsewhere is no further VM."""
+    """Return their number, and the names of listed ones.
+
+    A copy elsewhere, or a partner that a method brings, is no further VM of the customer.
+    """
     if names or workload not in blueprint.workloads:
         return len(names) or None, frozenset(names)
     system = blueprint.workloads[workload]
     home = {cluster.name for cluster in blueprint.clusters_at(system.site)}
-    machines = {vm.number: vm.name for vm in system.machines if vm.cluster in home}
-    return len(machines), frozenset(filter(None, machines.values()))
+    specified = (vm for vm in system.machines if vm.origin is not Origin.PROPOSED)
+    machines = {vm.number: vm.name for vm in specified if vm.cluster in home}
+    return len(machines) or 1, frozenset(filter(None, machines.values()))
 
 
 def _facts_of(blueprint: Blueprint, row: Row, *, vms: int | None) -> CoveredRow:
@@ -284,5 +296,5 @@ def _as_open(row: CoveredRow) -> CoveredRow:
     return replace(row, cause="", status="", required=None, achieved=None, vms=None, is_open=True)
 
 
-def _place_in_file(row: CoveredRow) -> tuple[object, ...]:
-    return row.is_open, _requirement(row), repr(row)
+def _place_in_file(main: Collection[CoveredRow], row: CoveredRow) -> tuple[object, ...]:
+    return row not in main, row.is_open, row.measure != _REFUSAL, _requirement(row), repr(row)

@@ -108,15 +108,21 @@ class StepSearch:
             self.found[place] = replace(self.found[place], record_id=key)
         budget = Budget(self.start)
         for key, record in self._acceptances.held.items():
-            state, others = self._acceptances.state_to_search(key, self.state, self._known.values())
-            searched = StepSearch(state, known=self._known, budget=budget).first_cause(others)
+            state, cause, others = self._acceptances.cause_to_fix(
+                key, self.state, self._known.values()
+            )
+            searched = StepSearch(state, known=self._known, budget=budget).searched(cause, others)
             self.accepted.append(accepted_decision(self.start, key, record, searched))
 
-    def first_cause(self, left_alone: Set[Hashable]) -> Refused | Missed | None:
-        """Return the first cause beside some problems, with its fixes; None beyond the budget."""
+    def searched(
+        self, cause: Refused | Missed, left_alone: Set[Hashable]
+    ) -> Refused | Missed | None:
+        """Return one cause with its fixes, apart from some problems; None beyond the budget."""
+        if not self._is_affordable(cause):
+            return None
         self._left_alone |= left_alone
-        cause = self._next_cause(set())
-        return self._with_like_concessions(cause) if cause and cause.has_recommended_fix else cause
+        cause = self._with_fixes(cause, self.state)
+        return self._with_like_concessions(cause) if cause.has_recommended_fix else cause
 
     def _take_concessions(self) -> None:
         waiting: set[Hashable] = set()
