@@ -4,8 +4,11 @@ import random
 from dataclasses import replace
 from math import inf
 
+import jsonschema
 import pytest
+import yaml
 
+from documents.schemas.design_schema import design_schema
 from facts.design_file import parse, write
 from hyperv_ha_advisor import assess, choose
 from knowledge.briefing.answers.choosing import (
@@ -146,6 +149,27 @@ def test_an_edit_reopens_only_what_it_makes_worse(text, old, new, expected):
     assert state_of(choose(design, key, "accept"), key) == "accepted"
 
 
+@pytest.mark.sweep
+@pytest.mark.parametrize(("names", "expected"), [("a", "accepted"), ("ac", "reopened")])
+def test_a_listed_vm_may_leave_but_not_be_replaced(names, expected):
+    def listing(letters):
+        table = "".join(f"\\n{name},4,8,300" for name in letters)
+        machines = f'machines: "name,processors,memory_gb,disk_gb{table}"'
+        return HURRIED.replace("processors: 4, memory: 8, disk_gb: 300", machines)
+
+    design, key = accepting(parse(listing("ab")).design, 0)
+    assert state_of(edited(design, listing(names)), key) == expected
+
+
+@pytest.mark.sweep
+def test_a_partner_that_another_fix_adds_is_no_further_vm():
+    """The last steps make a guest cluster of ERP DB, whose copy the slow link delays."""
+    design = faulty("factory")
+    links = [fault.rows[0].link for fault in plan_of(assess(design).advice).decisions]
+    design, key = accepting(design, links.index("Depot - Plant"))
+    assert state_of(design_with_plan(assess(design).advice), key) == "accepted"
+
+
 def test_accepting_a_reopened_miss_again_renews_the_plan_of_the_page():
     design, key = accepting(parse(SHORT).design, 0)
     worse = edited(design, SHORT.replace("memory: 60", "memory: 62"))
@@ -211,6 +235,7 @@ def test_a_record_is_saved_whole_and_a_wrong_figure_is_reported():
     design, _ = accepting(parse(SHORT).design, 0)
     text = write(design)
     assert parse(text).design == design
+    jsonschema.validate(yaml.load(text, yaml.BaseLoader), design_schema())
     assert [one.code for one in parse(text.replace("vms: 3", "vms: some")).problems] == ["word"]
 
 
