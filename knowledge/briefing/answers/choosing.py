@@ -33,7 +33,16 @@ from knowledge.briefing.choices.locality import (
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
 from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_by
 from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
-from knowledge.briefing.decision_kinds import ACCEPT, Choice, Decision, Missed, Refused, Trade
+from knowledge.briefing.decision_kinds import (
+    ACCEPT,
+    CURED_TOPICS,
+    WITHDRAW,
+    Choice,
+    Decision,
+    Missed,
+    Refused,
+    Trade,
+)
 from knowledge.briefing.decisions import decisions_besides_misses
 from knowledge.briefing.plan.coverage import with_coverage
 from knowledge.briefing.plan.planning import decision_for_unlisted_id, plan_of
@@ -201,7 +210,7 @@ def _with_record(
                 for own in owners_by_address(design)
             },
         )
-    if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME):
+    if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME, WITHDRAW):
         reply = _record_of_kept_option(after, decision, _plain_record(numbered, choice, subject))
         if choice.raised and not (isinstance(decision, Trade) or reply.covers):
             reply_id = decision.id  # a renaming may have changed it
@@ -220,6 +229,8 @@ def _with_record(
         reply = replace(reply, confirmed_mbps=mbps)
     held = design.own_words.replies.get(PENDING, Reply()).held
     reply = replace(reply, held=tuple(dict.fromkeys((*held, *reply.held))))
+    if choice.id == WITHDRAW and not (reply.held or reply.remark):
+        reply = Reply()
     words = design.own_words.with_reply(PENDING, Reply())
     return replace(design, own_words=replace(numbered, id=reply_id).words_with_reply(words, reply))
 
@@ -251,6 +262,7 @@ def _plain_record(numbered: NumberedDecision, choice: Choice, subject: str) -> R
         remark=numbered.reply.remark,
         subject=shorten_to_reply_subject(subject),
         choice=choice.id,
+        number=numbered.number if numbered.decision.topic in CURED_TOPICS else 0,
     )
 
 
