@@ -190,19 +190,8 @@ _READERS: Mapping[str, Callable[[str], str]] = {
 
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
-    reader.report_unknown_keys(
-        fields,
-        [
-            *_READERS,
-            "sites",
-            "workloads",
-            CONFIRMED_MBPS,
-            NUMBER,
-            *_ANSWER_LISTS,
-            COVERS,
-            COVERED_VMS,
-        ],
-    )
+    lists = "sites", "workloads", *_ANSWER_LISTS, COVERS, COVERED_VMS
+    reader.report_unknown_keys(fields, [*_READERS, *lists, CONFIRMED_MBPS, NUMBER])
 
     def count(key: str, examples: str) -> int:
         parse = partial(_parse_positive_number, examples=examples)
