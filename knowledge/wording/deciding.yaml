@@ -50,7 +50,7 @@ advice.followed: {en: "As recommended.", ja: "推奨どおり。"}
 advice.acceptable: {en: "We have no objection to this choice.", ja: "この選択に支障はない。"}
 advice.not-followed: {en: "We recommend: {choice}", ja: "推奨案: {choice}"}
 advice.revised: {en: "We now recommend: {choice}", ja: "現在の推奨案: {choice}"}
-reopened: {en: "This is open again, because the design contradicts the earlier answer.", ja: "以前の回答と設計が一致しないため、改めて判断を要する。"}
+reopened: {en: "This is open again, because the earlier answer no longer fits the design.", ja: "以前の回答が現在の設計に当てはまらないため、改めて判断を要する。"}
 still-open: {en: "Decisions that are still open: {count}. The signed document lists them as undecided.", ja: "未決の判断事項が {count} 件あります。承認後の文書には、未決事項として記載されます。"}
 open-line: {en: "No. {number}: {subject}", ja: "No. {number}: {subject}"}
 open-line.reopened: {en: "No. {number}: {subject} (the design contradicts the earlier answer)", ja: "No. {number}: {subject} (以前の回答と設計が不一致)"}
