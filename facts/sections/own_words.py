@@ -10,6 +10,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from hashlib import sha256
 
 from facts.files.strict_yaml import Node, StrictReader
@@ -25,6 +26,13 @@ from facts.sections.chosen_answers import (
     read_chosen_answer,
     read_names,
 )
+from facts.sections.covered_rows import (
+    CoveredRow,
+    covered_row_node,
+    names_node,
+    read_covered_row,
+    read_texts,
+)
 from facts.sections.signatures import MAX_SIGNATURES
 from facts.visible_text import spell_out_invisible_characters
 
@@ -34,7 +42,8 @@ ANSWERS = (ACCEPTED, DECLINED)
 MAX_BACKGROUND_LENGTH = 4000
 MAX_REMARK_LENGTH = MAX_TEXT_LENGTH
 MAX_REPLIES = 5000
-CONFIRMED_MBPS = "confirmed_mbps"
+CONFIRMED_MBPS, NUMBER = "confirmed_mbps", "number"
+COVERS, COVERED_VMS = "covers", "covered_vms"
 _CHECKSUM_LENGTH = 8
 _ANSWER_LISTS = ("changes", "side_changes", "held")
 _LINE_BREAK = re.compile("\r\n|[\n\r\v\f\x85\u2028\u2029]")
@@ -67,6 +76,11 @@ class Reply:
     replaced_choice: str = ""
     confirmed_mbps: int = 0
     """The sold speed up to which a confirmed restore holds; 0 for any, as in releases up to 1.8."""
+    number: int = 0
+    """The number of a decided row of the plan, which it keeps; 0 for any other decision."""
+    covers: tuple[CoveredRow, ...] = ()
+    """The misses that were accepted or remarked on. Records up to 1.9 have only their id."""
+    covered_vms: tuple[str, ...] = ()
 
     @property
     def has_changed_design(self) -> bool:
@@ -130,9 +144,12 @@ def reply_fields(reply: Reply) -> dict[str, object]:
     return {
         **{key: getattr(reply, key) for key in _READERS},
         CONFIRMED_MBPS: reply.confirmed_mbps,
+        NUMBER: reply.number,
         "sites": [*reply.sites],
         "workloads": [*reply.workloads],
         **{key: [*map(chosen_answer_fields, getattr(reply, key))] for key in _ANSWER_LISTS},
+        COVERS: [*map(covered_row_node, reply.covers)],
+        COVERED_VMS: reply.covered_vms and names_node(reply.covered_vms),
     }
 
 
@@ -173,12 +190,12 @@ _READERS: Mapping[str, Callable[[str], str]] = {
 
 def _read_reply(reader: StrictReader, node: Node) -> Reply:
     fields = reader.read_mapping(node) or {}
-    reader.report_unknown_keys(
-        fields, [*_READERS, "sites", "workloads", CONFIRMED_MBPS, *_ANSWER_LISTS]
-    )
-    mbps = 0
-    if CONFIRMED_MBPS in fields:
-        mbps = reader.read_scalar_value(fields[CONFIRMED_MBPS], _parse_mbps, CONFIRMED_MBPS) or 0
+    lists = "sites", "workloads", *_ANSWER_LISTS, COVERS, COVERED_VMS
+    reader.report_unknown_keys(fields, [*_READERS, *lists, CONFIRMED_MBPS, NUMBER])
+
+    def count(key: str, examples: str) -> int:
+        parse = partial(_parse_positive_number, examples=examples)
+        return (reader.read_scalar_value(fields[key], parse, key) or 0) if key in fields else 0
 
     def answers(key: str, *required: str) -> tuple[ChosenAnswer, ...]:
         nodes = reader.read_sequence(fields.get(key))
@@ -195,13 +212,18 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
         changes=answers("changes", "question", "value"),
         side_changes=answers("side_changes", "question"),
         held=answers("held", "question"),
-        confirmed_mbps=mbps,
+        confirmed_mbps=count(CONFIRMED_MBPS, "10, 20, 30, 50, 100 …"),
+        number=count(NUMBER, "1, 2, 3 …"),
+        covers=tuple(
+            read_covered_row(reader, row) for row in reader.read_sequence(fields.get(COVERS))
+        ),
+        covered_vms=read_texts(reader, fields.get(COVERED_VMS)),
     )
 
 
-def _parse_mbps(text: str) -> int:
+def _parse_positive_number(text: str, *, examples: str) -> int:
     if not re.fullmatch("[1-9][0-9]{0,14}", digits := to_half_width_stripped(text)):
-        raise ScalarProblem("word", "10, 20, 30, 50, 100 …")
+        raise ScalarProblem("word", examples)
     return int(digits)
 
 

@@ -2,11 +2,6 @@
 numbers: {en: "decisions {numbers}", ja: "判断事項 No. {numbers}"}
 numbers.one: {en: "decision {numbers}", ja: "判断事項 No. {numbers}"}
 way-out: {en: "{way}.", ja: "{way}。"}
-title.too-few-hosts: {en: "Too few hosts at {whom}", ja: "{whom}のホスト台数の不足"}
-title.support: {en: "Vendor support for {whom}", ja: "{whom}のサポート要件への対応"}
-missed.not-met: {en: "Not met for {whom}: {what}", ja: "{whom}: {what}が未達"}
-missed.at-risk: {en: "At risk for {whom}: {what}", ja: "{whom}: {what}に未達のおそれ"}
-missed.unknown: {en: "Not known for {whom}: {what}", ja: "{whom}: {what}を判定不可"}
 open.of: {en: "{who}: {what}", ja: "{what} ({who})"}
 mirror.advice: {en: "Have the vendor confirm the models and the way of failover.", ja: 対応機種と切り替え方法をベンダーに確認する。}
 vendor-copy.advice: {en: "Have the vendor confirm the releases, the interval and the way of failover.", ja: 対応バージョン、複製の間隔、切り替え方法をベンダーに確認する。}
@@ -17,7 +12,6 @@ restore-hosts.send: {en: "Sending the backups takes {mbps} Mbps. No WAN link is 
 restore-hosts.within: {en: "The recovery time assumes that the hosts are ready within {hours} h.", ja: "復旧時間は、代替のホストを {hours} 時間以内に用意できることを前提とする。"}
 restore-hosts.place: {en: "The backup at {sites} is restored there, so the hosts need room, power and access for the users there.", ja: "{sites}に保管したバックアップは現地で復元するため、代替のホストの設置場所、電源、利用者からの接続経路が現地に必要である。"}
 restore-hosts.server: {en: "The restore also needs a backup server that is not lost with {sites}.", ja: "復元には、{sites}とともに被災しないバックアップ サーバーも必要である。"}
-each: {en: "{whom}: {what}", ja: "{whom}: {what}"}
 unstated.witness: {en: "Is a quorum witness configured at {sites}?", ja: "{sites}のクォーラム監視の有無"}
 none: {en: "Nothing has to be decided before ordering.", ja: "発注前に判断を要する事項はない。"}
 unstated.controller-at-site: {en: "Does a domain controller run at {sites}?", ja: "{sites}のドメイン コントローラーの有無"}
@@ -48,6 +42,7 @@ storage.advice: {en: "None is ordered.", ja: "調達品には含まない。"}
 witness.advice: {en: "The result assumes it; check the quorum settings.", ja: "判定の前提であるため、クォーラムの設定と照合する。"}
 witness.optional: {en: "No required recovery depends on it, but it helps the cluster survive a second failure.", ja: "要件の達成には影響しないが、障害が重なったときにクラスターが停止しにくくなる。"}
 networks.advice: {en: "Confirming records these ports on each host, so correct any difference first: {layout}.", ja: "確認すると各ホストのポートを次のとおり記録するため、相違があれば先に修正する。{layout}。"}
+networks.listed: {en: "Confirming records the ports of section {number}, so correct any difference first.", ja: "確認すると{number}節のポート構成を記録するため、相違があれば先に修正する。"}
 subject: {en: "{what}: {whom}", ja: "{what}: {whom}"}
 postponed: {en: "Change the design; how is still to be worked out, after the more serious points.", ja: "設計を見直す。具体案は、より重大な事項の解決後に検討する。"}
 in-design: {en: "in this design", ja: "本設計"}
@@ -55,7 +50,7 @@ advice.followed: {en: "As recommended.", ja: "推奨どおり。"}
 advice.acceptable: {en: "We have no objection to this choice.", ja: "この選択に支障はない。"}
 advice.not-followed: {en: "We recommend: {choice}", ja: "推奨案: {choice}"}
 advice.revised: {en: "We now recommend: {choice}", ja: "現在の推奨案: {choice}"}
-reopened: {en: "This is open again, because the design contradicts the earlier answer.", ja: "以前の回答と設計が一致しないため、改めて判断を要する。"}
+reopened: {en: "This is open again, because the earlier answer no longer fits the design.", ja: "以前の回答が現在の設計に当てはまらないため、改めて判断を要する。"}
 still-open: {en: "Decisions that are still open: {count}. The signed document lists them as undecided.", ja: "未決の判断事項が {count} 件あります。承認後の文書には、未決事項として記載されます。"}
 open-line: {en: "No. {number}: {subject}", ja: "No. {number}: {subject}"}
 open-line.reopened: {en: "No. {number}: {subject} (the design contradicts the earlier answer)", ja: "No. {number}: {subject} (以前の回答と設計が不一致)"}
@@ -64,7 +59,7 @@ main-risk.detailed: {en: "{what}: {whom}. {details}", ja: "{what}: {whom}。{det
 stops-others: {en: "Losing {site} can also stop {whom} elsewhere.", ja: "{site}が被災すると、他サイトの{whom}も停止するおそれがある。"}
 stops-others.providers: {en: "Losing {site} can also stop {whom} elsewhere, through the dependency on {providers}.", ja: "{site}が被災すると、{providers}に依存する他サイトの{whom}も停止するおそれがある。"}
 effect.exchanged.server: {en: "other servers ({cores} cores, {gb} GB)", ja: "サーバーの仕様変更 ({cores} コア、{gb} GB)"}
-effect.exchanged.drive: {en: "other drives ({count} × {gb} GB)", ja: "ドライブの仕様変更 ({gb} GB × {count} 台)"}
+effect.exchanged.storage-system: {en: "another storage system ({name})", ja: "ストレージ装置の変更 ({name})"}
 effect.exchanged.other: {en: "another model", ja: "機種の変更"}
 effect.platform: {en: "{site} then uses {what}.", ja: "{site}は{what}の構成に変わる。"}
 cleared: {en: not specified, ja: 未指定}
@@ -86,6 +81,7 @@ column.decision: {en: "Decision", ja: "検討事項"}
 column.option: {en: "Option", ja: "選択肢"}
 column.consequence: {en: "Consequence", ja: "影響"}
 column.order: {en: "Change to the order", ja: "調達品の増減"}
+column.details: {en: Details, ja: 内容}
 column.confirm: {en: "To confirm", ja: "確認する内容"}
 order.labelled: {en: "Change to the order: {order}.", ja: "調達品の増減: {order}。"}
 order.open: {en: not calculated, ja: 未算出}
@@ -95,6 +91,8 @@ order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}
 order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}
 order.unsized: {en: "{sign} {name} (to be sized)", ja: "{sign} {name} (数量は未定)"}
+order.at: {en: "{item} at {sites}", ja: "{sites}の{item}"}
+order.drive-size: {en: "{name} of {gb} GB", ja: "{gb} GB {name}"}
 order.raised-line: {en: "{sign} WAN link upgrade to {mbps} Mbps", ja: "{sign} 回線の増速 ({mbps} Mbps へ)"}
 order.cancelled: {en: "cancelled: {name}", ja: "取りやめ: {name}"}
 
