@@ -8,6 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from facts.kinds.copy_kinds import copy_kinds_by_id
+from facts.products import products_by_id
 from knowledge.guidance import guidance
 from knowledge.tables.choices import trades_by_topic
 from knowledge.tables.design_patterns import design_patterns
@@ -48,6 +49,7 @@ def non_rule_use_by_record() -> Mapping[str, str]:
     cited = [record for pattern in design_patterns() for record in pattern.cited_record_ids]
     cited += sorted(_record_ids_in_source_files((_ROOT / "knowledge/search").rglob("*.py")))
     of_plan = _record_ids_in_source_files((_ROOT / "knowledge/briefing/plan").glob("*.py"))
+    of_plan |= {product.upgraded_on_new_vms or "" for product in products_by_id().values()} - {""}
     trades = trades_by_topic().values()
     return {
         **{own.record: RECOMMENDATIONS for trade in trades for own in trade.recommendations},

@@ -57,7 +57,7 @@ def test_an_existing_cluster_stays_and_gets_replication():
     assert "We add one standalone host at the recovery site York." in text
     assert "Replication to York covers 2 VMs at Hull." in text
     assert all(task in text for task in ("Set up replication", "Broker role", "certificates"))
-    assert "2 for iSCSI of the hosts" in text, "the layout that confirming would record"
+    assert "records the ports of section 4.2" in text, "the layout that confirming would record"
 
 
 @pytest.mark.parametrize(("state", "verb"), [("", "We propose"), (EXISTING, "assesses")])
@@ -69,8 +69,8 @@ def test_nothing_is_added_where_all_is_new_or_all_exists(state, verb):
 
 def test_a_refusal_is_one_bold_sentence_with_its_fix_and_without_its_reason():
     text = opening(advised(f"product: exchange, product_release: 2019, {REPLICA}"))
-    assert re.match(r"\*\*[^.]+: Books cannot use “Hyper-V Replica”\.\*\*", text)
-    assert "With the change below" in text
+    assert re.match(r"\*\*[^.]+: Books cannot use Hyper-V Replica\.\*\*", text)
+    assert "With change 1" in text
     assert "Microsoft" not in text
 
 

@@ -43,8 +43,8 @@ FIRST_MENTIONS = {
         ("DB はゲスト クラスターにできない", "ファイバー チャネル", "2008 R2"),
     ),
     "replica-for-exchange": (
-        ("Mail cannot use “Hyper-V Replica”", "Exchange", "earlier state"),
-        ("Mail では「Hyper-V レプリカ」を使用できない", "Exchange"),
+        ("Mail cannot use Hyper-V Replica", "Exchange", "earlier state"),
+        ("Mail では Hyper-V レプリカを使用できない", "Exchange"),
     ),
     "no-persistent-reservations": (
         ("The hosts at Main cannot form a cluster", "SCSI-3 persistent reservation"),

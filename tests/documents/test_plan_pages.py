@@ -10,7 +10,8 @@ import pytest
 from hyperv_ha_advisor import assess, choose, load, report
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.reasoning import advisor
-from knowledge.text.search.plan import plan_outcome_sentence, plan_rows
+from knowledge.text.plan.results import plan_outcome_sentence
+from knowledge.text.search.plan import plan_rows
 from tests.support.outputs import rationale
 
 HERE = Path(__file__).parent
@@ -39,7 +40,7 @@ def opening(name):
     ("name", "statement"),
     [
         ("no-shared-storage", "Orders cannot run as a guest cluster"),
-        ("exchange-replica", "Mail cannot use “Hyper-V Replica”"),
+        ("exchange-replica", "Mail cannot use Hyper-V Replica"),
         ("two-layers", "we advise against it (decision 1)"),
     ],
 )

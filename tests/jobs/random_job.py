@@ -28,6 +28,7 @@ from screens.session.design_edits import with_missing_required_answers_filled
 from screens.session.open_design import MENU
 from screens.session.open_tab import TAB_OF
 from tests.support.jobs import step_checks as checks
+from tests.support.jobs.findings import assert_findings_stay
 from tests.support.jobs.starts import INVENTORY, starting_design
 from tests.support.screens.shown_page import FOLDED, fields_of, key_of, shown_page
 
@@ -300,6 +301,7 @@ class _Job:
         self.press(button)
         self.press(self.page.control("offer-apply"))
         checks.assert_all_changes_delivered(advice_after_all_changes(advice), self.page.design)
+        assert_findings_stay(advice, self.page.last_advice)
         self.press(self.page.control("undo-button"))
         assert self.page.design == design, "one undo did not take the whole plan back"
         if self.source.random() < 0.5:

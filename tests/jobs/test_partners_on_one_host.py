@@ -61,8 +61,8 @@ def test_the_move_is_a_planned_change_that_is_saved_and_can_be_withdrawn():
     assert [vm.host for vm in saved.workload("DHCP").machines] == ["hv1", "hv1"]
     moved = assess(saved)
     assert [key.question for key in moved.assessment.blueprint.planned] == ["partner_hosts"]
-    assert "moved to different hosts" in report(moved, "en")
-    assert "別々のホストに移動する" in report(moved, "ja")
+    assert "Move a VM of DHCP to another host" in report(moved, "en")
+    assert "別のホスト" in report(moved, "ja")
     assert "Move the redundant VMs of DHCP" in build_steps(moved.advice, "en")
     withdrawn = choose(saved, change["decision"], "accept")
     assert withdrawn.workloads == design.workloads

@@ -224,6 +224,9 @@ def miss_of_first_finding(advice: Advice) -> Miss | None:
 
 def miss_of_first_cause(advice: Advice) -> Miss | None:
     """Return the miss that shows the most serious cause. This takes no search."""
+    misses = briefing_of(advice).misses
+    if misses and misses[0].is_refusal:
+        return misses[0]
     return advice.once("miss of first cause", lambda: _first_miss(advice, causes_of(advice)))
 
 
@@ -231,4 +234,8 @@ def _first_miss(advice: Advice, faults: Iterable[Refused | Missed]) -> Miss | No
     misses = briefing_of(advice).misses
     if briefing_of(advice).assessment.denied_conditions:  # the opening leads with these
         return None
-    return next(filter(None, (miss_showing(misses, fault) for fault in faults)), None)
+    for fault in faults:
+        shown = filter(None, (miss_showing(misses, part) for part in (fault, *fault.settles)))
+        if miss := min(shown, key=lambda miss: not miss.is_refusal, default=None):
+            return miss  # a row begins with what is refused
+    return None

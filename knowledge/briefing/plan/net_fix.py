@@ -27,6 +27,7 @@ from knowledge.estate.blueprint.model import (
     Workload,
 )
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.comparison.protection import Loss, losses_to_tell, lost_protection, method_key
 from knowledge.search.cure_goal import firm_warnings
@@ -109,6 +110,8 @@ class NetFix:
             for event, workload in self.methods
             if workload.name == point.label
         }
+        if point.question == ROLE_WISH and point.label in self.new_clustered_roles:
+            return False
         if point.question in ("second_copy.interval", "wishes.replica_interval"):
             return HYPER_V_REPLICA in methods.values()  # only its name has the interval
         return not methods.keys().isdisjoint(_EVENTS_OF_METHOD_ANSWER.get(point.question, ()))
@@ -179,6 +182,16 @@ class NetFix:
             (obstacle.name, obstacle.option) == (workload.name, method)
             for obstacle in self.old.obstacles
         )
+
+    @property
+    def new_clustered_roles(self) -> list[str]:
+        """The single VMs that ran on a host of a cluster without being one of its roles."""
+        return [
+            point.label
+            for point, value in self._changed.items()
+            if point.question == ROLE_WISH and value not in (None, "none", "nothing")
+            if (was := self.old.workloads.get(point.label)) and was.guest_layer in ("", "nothing")
+        ]
 
     @cached_property
     def dropped_guest_clusters(self) -> list[str]:

@@ -238,8 +238,9 @@ class FixWriter:
         return [change for change in self.net.answers if change[0] not in told]
 
     def _instructions(self, answers: Iterable[Change]) -> Iterator[str]:
-        changes, new = [*answers], self.net.new
-        if roles := [at for at, value in changes if at.question == ROLE_WISH and value != "none"]:
+        changes, new, names = [*answers], self.net.new, self.net.new_clustered_roles
+        if roles := [at for at, _ in changes if at.question == ROLE_WISH and at.label in names]:
+            changes = [change for change in changes if change[0] not in roles]
             yield self._say("clustered-role", who=self._owners(roles))
         stretched = {own.site for own in new.clusters.values() if own.stretched}
         actions = instructions_for_changed_answers(
@@ -297,6 +298,7 @@ class FixWriter:
     def _method_sentences(self) -> Iterator[str]:
         net = self.net
         told = {(Event.SITE, at.point.label) for at in net.targets if self._method_for_target(at)}
+        told.update((Event.HOST, name) for name in net.new_clustered_roles)
         if single := [
             name
             for name in net.dropped_guest_clusters

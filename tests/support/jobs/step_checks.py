@@ -31,6 +31,7 @@ from knowledge.text.briefing.change_preview import preview_lines_by_section_titl
 from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.catalogue import phrase
 from screens.session.design_edits import with_missing_required_answers_filled
+from tests.support.jobs.findings import findings_told
 
 
 def fresh_advice(design, known=None):
@@ -143,6 +144,7 @@ def plan_as_told(advice):
 
 def assert_same_plan(before, after, step, *, prices_differ=False):
     _assert_same(plan_as_told(before), plan_as_told(after), f"{step} changed the plan")
+    assert findings_told(before) == findings_told(after), f"{step} changed the findings"
     was, now = map(advice_after_all_changes, (before, after))
     if prices_differ:
         assert hardware_of(was) == hardware_of(now), f"{step} changed the order after the plan"

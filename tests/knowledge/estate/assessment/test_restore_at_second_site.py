@@ -2,6 +2,7 @@
 
 import pytest
 
+from hyperv_ha_advisor import report
 from tests.support.designs.written_designs import misses, ordered, page_one, result_of
 
 SIZE = "processors: 4, memory: 16, disk_gb: 300"
@@ -69,9 +70,9 @@ def test_ports_that_restore_in_time_raise_no_alarm(changes):
 
 def test_the_backup_server_has_to_survive_the_site():
     server = f"  - {{name: Backup, site: Works, product: other, {SIZE}, backup: {{server: yes}}}}"
-    text = page_one(result_of(large_restore(hours=24, others=server)))
-    assert "outside the site if it has to restore after a disaster" in text
-    assert "a backup server that is not lost with Works" in text
+    result = result_of(large_restore(hours=24, others=server))
+    assert "outside the site if it has to restore after a disaster" in page_one(result)
+    assert "a backup server that is not lost with Works" in report(result)
 
 
 def web_on_a_group(*, wish=""):
