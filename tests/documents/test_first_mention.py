@@ -140,14 +140,16 @@ def recommendations(name):
 @pytest.mark.parametrize("name", ["replica-before-2012", "guest-cluster-on-fc-2008r2", "mscs-2003"])
 def test_a_way_out_names_a_release_in_support(name):
     """Support for 2016 ends on 12 January 2027, two weeks after the date of these designs."""
-    named = set(re.findall(r"[Rr]un Windows Server (\d+)", recommendations(name)))
+    named = set(re.findall(r"(?:[Rr]un Windows Server|→) (\d{4})", recommendations(name)))
     assert named
     assert named <= {"2019", "2022", "2025"}
 
 
 @pytest.mark.sweep
 def test_no_fixed_advice_leads_nowhere():
-    assert "iSCSI" in recommendations("queue-cluster-no-way-out")
+    first = customer_decision_texts(advice_on("queue-cluster-no-way-out"), "en")[0]
+    assert "standalone" in first.recommendation, "the design rules iSCSI out"
+    assert any("iSCSI" in option.label for option in first.choices)
     assert "whole GPU" not in recommendations("gpu-advice")
 
 

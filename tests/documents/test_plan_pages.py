@@ -65,7 +65,7 @@ def test_each_cause_has_one_row_with_its_final_figure():
     assert rows[0]["Problem"] == "When a host fails, Depot has 224 GB of memory and needs 272."
     figures = [row["Recommended change"].rpartition(": ")[2] for row in rows]
     assert figures == ["128 → 192 GB.", "96 → 192 GB.", "10 → 100 Mbps.", "4 → 6."]
-    assert "With the 4 changes below" in opening("depot")
+    assert "With changes 1 to 4" in opening("depot")
     assert "redundant host adapters" in opening("depot")
 
 
@@ -74,14 +74,13 @@ def test_page_one_compares_results_and_leaves_the_details_to_chapter_two():
     first = rationale.rows(text, "Now", "After the changes")[0]
     assert first["Now"].startswith("no room for all VMs")
     assert first["After the changes"] == "automatic restart, 6 min / 0"
-    assert "To buy" not in text
+    assert text.count("To buy") == text.count("To buy, with these changes") == 1
     assert not rationale.misses(text)
     details = rationale.chapter(report(assessed("depot"), "en"), "and their fixes")
     assert rationale.misses(details)
     assert len(rationale.recommended_changes(text)) == 4
     others = [row["Alternative"] for row in rationale.decisions(details)]
-    assert others
-    assert not any(other.startswith(("Accept this", "Leave it")) for other in others)
+    assert len(others) == 4, "each change has its consequence and its change to the order there"
 
 
 def test_a_missing_answer_has_a_row_and_nothing_is_promised():
@@ -107,7 +106,7 @@ def test_a_presumed_fact_is_an_if_and_then_a_condition_but_no_purchase():
 
 def test_the_usual_design_is_named_where_it_is_not_modelled():
     (row,) = rationale.recommended_changes(page_one("sql-and-azure"))
-    assert "replica on an Azure VM [1]" in row["Problem"]
+    assert "replica on an Azure VM, which we do not assess [1]" in row["Problem"]
 
 
 def test_an_accepted_miss_is_not_called_met():

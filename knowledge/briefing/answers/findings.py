@@ -236,6 +236,12 @@ def _first_miss(advice: Advice, faults: Iterable[Refused | Missed]) -> Miss | No
         return None
     for fault in faults:
         shown = filter(None, (miss_showing(misses, part) for part in (fault, *fault.settles)))
-        if miss := min(shown, key=lambda miss: not miss.is_refusal, default=None):
-            return miss  # a row begins with what is refused
+        if miss := min(shown, key=_place_in_row, default=None):
+            return miss
     return None
+
+
+def _place_in_row(miss: Miss) -> tuple[bool, bool]:
+    """A row begins with what is refused, and among that with what was asked for."""
+    ground = miss.rows[0].ground
+    return ground is None, not (ground and ground.option)

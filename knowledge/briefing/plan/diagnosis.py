@@ -148,7 +148,8 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
         Evidence(group[0].blueprint, [row for evidence in group for row in evidence.rows])
         for group in alike.values()
     )
-    return [*refusals, *joined]
+    # What was asked for comes first, as in the opening.
+    return [*sorted(refusals, key=lambda refusal: not refusal.ground.option), *joined]
 
 
 def _kind_of_miss(row: Row) -> tuple[object, ...]:
