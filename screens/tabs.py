@@ -38,7 +38,7 @@ def show_tabs_and_open_screen() -> Search | None:
             return None
         beside_tabs = _show_status_and_download_beside_tabs(opened)
         with st.container(key="summary", gap="xsmall"):
-            summary.show_status_banner_and_notices()
+            complete_banner = summary.show_status_banner_and_notices()
         if (
             opened != "documents"
             and not current_advice_index().has_site_and_workload_recommendation
@@ -46,7 +46,7 @@ def show_tabs_and_open_screen() -> Search | None:
             first_screen.show_continue_to_questions_button(current_advice_index())
             return None
         if screen == open_tab.FIRST:
-            return first_screen.show_overview(beside_tabs)
+            return first_screen.show_overview(beside_tabs, complete_banner)
         return _SCREENS[screen]()
 
 

@@ -14,7 +14,6 @@ from knowledge.estate.assessment.grouping import group_rows_differing_only_in_wo
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.assessment.utilisation import RESOURCES
 from knowledge.estate.blueprint.model import Event
-from knowledge.reasoning.explain.obstacles import Obstacle
 from knowledge.search.trials import MISSED
 
 _UNSUPPORTED_GUESTS = (Cause.GUEST_TOO_OLD, Cause.GUEST_NOT_LISTED)
@@ -91,16 +90,6 @@ def rows_of_all_misses(briefing: Briefing) -> list[Row]:
     return [row for miss in briefing.misses for row in miss.rows]
 
 
-def first_shortage_row_per_resource(briefing: Briefing) -> list[Row]:
-    """Return the first missed row for each resource that a cluster or a link has too little of."""
-    first: dict[object, Row] = {}
-    for row in rows_of_all_misses(briefing):
-        is_supply = row.measure in (*RESOURCES, Measure.BANDWIDTH) and not row.workload
-        if is_supply and row.status in MISSED and row.achieved:
-            first.setdefault((row.cluster, row.link, row.measure), row)
-    return list(first.values())
-
-
 def cluster_load_rows(briefing: Briefing, cluster: str) -> list[Row]:
     """Return the rows about the memory, processors and disks of a cluster."""
     rows = briefing.assessment.rows
@@ -134,19 +123,6 @@ def first_row_with_import_doubt(briefing: Briefing) -> tuple[Row, str] | None:
         if row.doubted_import_field:
             return row, row.doubted_import_field
     return None
-
-
-def is_obstacle_reason_for_first_miss(briefing: Briefing, obstacle: Obstacle) -> bool:
-    """Return whether the first miss is caused by this obstacle.
-
-    The summary of the result begins with that miss, so it already gives the obstacle's reason.
-    """
-    ground = briefing.misses[0].rows[0].ground if briefing.misses else None
-    if ground is None or ground != briefing.blueprint.ground_of(
-        obstacle.subject, obstacle.name, obstacle.cluster
-    ):
-        return False
-    return (ground.topic, ground.option) == (obstacle.decision.partition("/")[0], obstacle.option)
 
 
 def reason_repeats_a_step(row: Row) -> bool:

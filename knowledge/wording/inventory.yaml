@@ -104,7 +104,7 @@ doubt.unclustered: {en: "Not a clustered role, so not restarted when its host fa
 doubt.replica-site: {en: "The hosts that keep these replicas are taken as a second site. Confirm that they are located elsewhere ({count}): {names}", ja: "レプリカを保持するホストを、別のサイトとして扱います。設置場所が異なることを確認してください ({count} 台): {names}"}
 doubt.replica-unlisted: {en: "Replicated to hosts that are not in the files, so the replica is not counted. Import the list of those hosts together with this one ({count}): {names}", ja: "複製先のホストがファイルにないため、レプリカは考慮していません。複製先の一覧も合わせて取り込んでください ({count} 台): {names}"}
 doubt.too-many-sites: {en: "The list has more sites than a design holds, so all are merged into one. Import it in parts to keep them ({count}): {names}", ja: "サイト数が上限を超えるため、1 つのサイトにまとめました。分けて扱うには、一覧を分割して取り込んでください ({count} 件): {names}"}
-doubt.clusters: {en: "{count} source clusters are merged, except that new hosts keep names such as DMZ or Oracle apart (change this with clusters.by_source): {names}", ja: "移行元の複数のクラスターを統合します。ホストを新規に提案する場合、DMZ や Oracle などの名前のものは分けたままにします。clusters.by_source で変更できます ({count} 件): {names}"}
+doubt.clusters: {en: "{count} source clusters are merged, except that new hosts keep names such as DMZ or Oracle apart (the question “Clusters of the inventory” changes this): {names}", ja: "移行元の複数のクラスターを統合します。ホストを新規に提案する場合、DMZ や Oracle などの名前のものは分けたままにします。質問「移行元クラスターの扱い」で変更できます ({count} 件): {names}"}
 how-to-list: {en: "--list shows every name.", ja: "すべての名前を表示するには --list を指定します。"}
 how-to-include: {en: "--include NAME takes back a VM that was left out.", ja: "除外された仮想マシンを取り込むには、--include に名前を指定します。"}
 include-unmatched: {en: "--include {pattern} has no effect: nothing of that name was left out.", ja: "--include {pattern} に該当する、除外された仮想マシンはありません。"}

@@ -85,10 +85,10 @@ def is_offer_dialog_open() -> bool:
     return state.pending_offer() is not None
 
 
-def is_offer_opened_by(key: str) -> bool:
-    """Return whether the dialog is open for the button with this key."""
+def opener_of_dialog() -> str:
+    """Return the key of the button that has opened the dialog; empty while it is closed."""
     pending = state.pending_offer()
-    return isinstance(pending, _PendingOffer) and pending.opener == key
+    return pending.opener if isinstance(pending, _PendingOffer) else ""
 
 
 def show_offer_dialog_if_open() -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 import streamlit as st
@@ -16,9 +15,10 @@ from knowledge.briefing import checks
 from knowledge.briefing.answers.row_decisions import decision_on_row
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.named_choices import choices_of
-from knowledge.briefing.decision_kinds import Choice
+from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.checks.denials import is_status_set_by_denial
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.backup import RESTORE_RATE
 from knowledge.estate.blueprint.model import DAILY_CHANGE
@@ -67,30 +67,29 @@ def offer_step_of_plan(advice: Advice, row: Row, key: str) -> None:
     st.markdown(f"**{prose(label)}**", width="stretch")
     if not fix.is_current:
         offer = offer_for_choice(advice, numbered, fix, label)
-        show_offer_button(
-            ui_text("screens.offer.review"), key, offer, type=button_type([fix], [row])
-        )
+        show_offer_button(ui_text("screens.offer.review"), key, offer, type="primary")
 
 
-def button_type(fixes: Iterable[Choice], rows: Iterable[Row]) -> str:
-    """Return the look of an offer's button: a concession or a purchase on a guess is not urged."""
-    is_guess = any(row.assumed_change_at for row in rows)
-    return "secondary" if is_guess or any(fix.is_concession for fix in fixes) else "primary"
-
-
-def show_fields_of_assumed_figures(rows: Sequence[Row]) -> None:
-    """Ask for the figures that a group of missed rows assumes; they may make its fix needless."""
-    if not (rows and rows[0].status.is_not_met_or_at_risk):
+def ask_for_assumed_figures(advice: Advice) -> None:
+    """Ask for the figures that the worst miss assumes; they may make its fix needless."""
+    row = next((rows[0] for rows in missed_rows_grouped_by_cure(assessment_of(advice))), None)
+    if not (row and row.status.is_not_met_or_at_risk):
         return
-    if site := rows[0].assumed_change_at:
-        with st.container(width=_FIELD_WIDTH):
-            show_field_with_short_label(Place("site", (site,)), DAILY_CHANGE, _CHANGE_FIELD)
-    if site := rows[0].untested_rate_at:
-        with st.container(width=_FIELD_WIDTH):
-            show_field_with_short_label(Place("site", (site,)), RESTORE_RATE, _CHANGE_FIELD)
-    for key in rows[0].missing if is_status_set_by_denial(rows[0]) else ():
-        with st.container(width=_FIELD_WIDTH):
-            show_field_with_short_label(Place(key.entity, (key.name,)), key.question, _CHANGE_FIELD)
+    fields: list[tuple[Place, str]] = []
+    if site := row.assumed_change_at:
+        fields.append((Place("site", (site,)), DAILY_CHANGE))
+    if site := row.untested_rate_at:
+        fields.append((Place("site", (site,)), RESTORE_RATE))
+    if is_status_set_by_denial(row):
+        fields += ((Place(key.entity, (key.name,)), key.question) for key in row.missing)
+    if not fields:
+        return
+    why = "change" if row.assumed_change_at else "restore" if row.untested_rate_at else "answer"
+    with st.container(key="result-figures", horizontal=True, vertical_alignment="center"):
+        st.markdown(ui_text(f"screens.plan.assumed.{why}"), width="stretch")
+        for place, question in fields:
+            with st.container(width=_FIELD_WIDTH):
+                show_field_with_short_label(place, question, _CHANGE_FIELD)
 
 
 def offer_to_leave_out_unrunnable_guests(index: Index) -> None:

@@ -47,8 +47,8 @@ class _Change(NamedTuple):
 
     edits: Sequence[str] = ()
     effects: Sequence[str] = ()
-    reach: Literal["unjudged", "nothing", "design", "verdict"] = "unjudged"
-    """The largest effect of the change; "unjudged" if there are no two results to compare."""
+    reach: Literal["other", "nothing", "verdict"] = "other"
+    """Whether the change has turned the verdict, or has had no effect at all."""
 
 
 def show_last_change_button(index: Index) -> None:
@@ -103,7 +103,7 @@ def _describe_change_since(index: Index, design: Design, advice: Advice) -> _Cha
         verdict = ui_text("screens.changes.requirements", was=was, now=now)
         return _Change(lines, [verdict, *effects], "verdict")
     if effects:
-        return _Change(lines, effects, "design")
+        return _Change(lines, effects)
     return _Change(lines, [ui_text("screens.changes.nothing")], "nothing")
 
 

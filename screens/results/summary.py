@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 import streamlit as st
 from streamlit.delta_generator import DeltaGenerator
@@ -12,14 +12,16 @@ from knowledge.briefing.briefing import Briefing, briefing_of
 from knowledge.estate.blueprint.choices import Firmness
 from knowledge.estate.blueprint.model import Blueprint, Cluster
 from knowledge.reasoning.resolved_answers import resolved_answers_of
+from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.fields import field_value_label, join_with_conjunction
 from knowledge.text.sentences import comma_list
 from screens.common import status
 from screens.common.advice_index import Index, current_advice_index
 from screens.common.summary_text import plural_text, short_escaped_name_list
 from screens.common.verdict_badge import badge
-from screens.results import last_change
+from screens.results import banner_text, last_change
 from screens.results.notices import Notice, current_notice
+from screens.results.overview import plan
 from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
 from screens.streamlit_support.language import current_language, ui_text
@@ -31,17 +33,20 @@ def show_status_line() -> DeltaGenerator:
     return st.container(key="status-line", width="stretch").markdown(line, text_alignment="right")
 
 
-def show_status_banner_and_notices() -> None:
+def show_status_banner_and_notices() -> Callable[[], None]:
     """Show the notice of the last change, and the required answers that are missing.
 
     The status banner comes first, but only on the overview or while there is no recommendation.
+    Return a function that completes it, which searches the plan.
     """
     index = current_advice_index()
-    if (
-        open_tab.open_screen_name() == open_tab.FIRST
-        or not index.has_site_and_workload_recommendation
-    ):
-        _show_status_banner(index)
+    complete: Callable[[], None] = _nothing_to_complete
+    if not index.has_site_and_workload_recommendation:
+        described = index.design.sites or index.design.workloads
+        key = "screens.lead.waiting" if described else "screens.nothing-described"
+        st.container(border=True, key="recommendation").markdown(f"**{ui_text(key)}**")
+    elif open_tab.open_screen_name() == open_tab.FIRST:
+        complete = _show_status_banner(index)
     else:
         st.empty()
     with st.container(key="changed"):
@@ -52,21 +57,42 @@ def show_status_banner_and_notices() -> None:
             last_change.show_last_change_button(index)
     if index.blocking_questions_by_place:
         st.container(key="first-words").markdown("  \n".join(_missing_answer_lines(index)))
+    return complete
 
 
-def _show_status_banner(index: Index) -> None:
+def _nothing_to_complete() -> None:
+    return
+
+
+def _show_status_banner(index: Index) -> Callable[[], None]:
     """Show the status banner, which stays visible while the page scrolls."""
+    advice, language = index.advice, current_language()
+    briefing, key = briefing_of(advice), f"banner {language}"
     with st.container(border=True, key="recommendation"):
-        if index.has_site_and_workload_recommendation:
-            briefing = briefing_of(index.advice)
-            lines = [status.status_summary_with_shortages(briefing)]
-            if not briefing.misses:  # else a cure takes this space; the rows give the same facts
-                lines.append(in_small_letters(machines_and_hosts_sentence(index, briefing)))
-            st.container(key=f"status-{briefing.overall_status}").markdown("  \n".join(lines))
-        else:
-            described = index.design.sites or index.design.workloads
-            key = "screens.lead.waiting" if described else "screens.nothing-described"
-            st.markdown(f"**{ui_text(key)}**")
+        banner = st.container(
+            key=f"status-{briefing.overall_status}",
+            horizontal=True,
+            vertical_alignment="center",
+            gap="xsmall",
+        )
+    text = banner.empty()
+
+    def show(sentences: list[SourcedText]) -> None:
+        lines = [status.status_with_sentences(briefing.overall_status, sentences)]
+        if not briefing.misses:  # else the plan takes this space; the rows give the same facts
+            lines.append(in_small_letters(machines_and_hosts_sentence(index, briefing)))
+        text.markdown("  \n".join(lines), width="stretch")
+
+    def complete() -> None:
+        show(advice.once(key, lambda: banner_text.sentences_with_plan(advice, language)))
+        with banner:
+            plan.show_banner_buttons(advice)
+
+    if advice.worked_out(key):  # else each click would show the first text for a moment
+        complete()
+        return _nothing_to_complete
+    show(banner_text.sentences_before_plan(advice, language))
+    return complete if banner_text.depends_on_plan(advice) else _nothing_to_complete
 
 
 def _missing_answer_lines(index: Index) -> Iterator[str]:

@@ -53,6 +53,8 @@ _ASKED_BEFORE = (
     "instances",
     "standing",
 )
+_SAFE_BY_DEFAULT = ("environment",)
+"""Production is assumed, and step 1 asks where an edition suggests a test system."""
 _ASKED_OF_EXISTING_SITES = (SWITCHES, BACKUP)
 _OF_METHODS = (*NEEDS, *SHARED_DISKS)
 _HARDWARE = ("s2d.", "smb3.", "persistent_reservation.", "places.", "host_processors", "adapters")
@@ -142,7 +144,7 @@ def _candidate_questions_by_priority(design: Design) -> Iterator[PendingQuestion
     for pending in open_questions_most_useful_first():
         is_new = pending.place.names in new_sites
         skipped = _ASKED_BEFORE + (_HARDWARE if is_new else _ASKED_OF_EXISTING_SITES)
-        if not pending.question.id.startswith(skipped + _OF_METHODS):
+        if not pending.question.id.startswith(skipped + _OF_METHODS + _SAFE_BY_DEFAULT):
             yield pending
 
 

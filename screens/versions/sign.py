@@ -12,9 +12,11 @@ from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.signatures import MAX_SIGNATURES
 from knowledge.briefing.approval.approving import approved
 from knowledge.text.search.customer_decisions import open_decision_lines
-from screens.session import state
+from screens.results.overview import decision_list
+from screens.session import open_tab, state
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
+from screens.versions.since import DIALOG_KEY
 
 
 def show_signing_form() -> bool:
@@ -26,6 +28,11 @@ def show_signing_form() -> bool:
     if undecided := open_decision_lines(state.current_advice(), current_language()):
         heading = ui_text("deciding.still-open", count=len(undecided))
         st.warning("\n- ".join([heading, *map(escaped, undecided)]))
+        if st.button(ui_text("screens.decide.go"), key="sign-to-decisions"):
+            st.session_state.pop(DIALOG_KEY, None)
+            open_tab.go_to_screen(open_tab.FIRST)
+            decision_list.open_with_focus()
+            st.rerun()
     # Enter after the first field would sign without the signer.
     with st.form("sign", border=False, enter_to_submit=False):
         name, signer = (

@@ -49,7 +49,7 @@ def test_buttons_and_page_stay_in_place_and_what_is_owned_is_one_choice(open_pag
 
     user.click(page.get_by_role("tab", name=user.text("tabs.overview")))
     line = widget(page, "changes").get_by_role("button")
-    expect(line).to_contain_text(user.text("changes.line.design"))
+    expect(line).to_contain_text(user.text("changes.line.other"))
     assert line.bounding_box()["height"] <= 32
     user.click(line)
     expect(page.get_by_text(user.text("changes.followed"), exact=True)).to_be_visible()

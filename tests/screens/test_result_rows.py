@@ -186,7 +186,7 @@ def test_a_cure_leaves_the_rest_to_be_proposed():
 def test_a_change_that_only_alters_the_order_is_told():
     at = opened("en", CAMPUS, "overview", unfold=True)
     answer(at, key("en", "host_cores", "site", "A"), "64")
-    assert last_change_lines(at) == [phrase("screens.changes.line.design", "en")]
+    assert last_change_lines(at) == [phrase("screens.changes.line.other", "en")]
     at.session_state["changes"] = True
     assert "order for" in plain(markdown(at.run())).lower()
 

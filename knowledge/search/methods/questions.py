@@ -7,14 +7,12 @@ from facts.question_bank import by_id
 from knowledge.advice import Advice
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
+from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.changes import Point
-from knowledge.search.proposals.answers.deployments import (
-    deployments_providing_method,
-    is_deployment_open,
-)
-from knowledge.search.trials import MISSED, advice_after
+from knowledge.search.trials import advice_after
 
+_GUEST_CLUSTER = "guest-cluster"
 NEEDS = ("survive.maintenance", "survive.service")
 SHARED_DISKS = tuple(key for key in by_id("workload") if key.startswith("guest_storage."))
 
@@ -57,19 +55,19 @@ def _options_and_unmet_checks_by_workload(advice: Advice) -> dict[str, set[objec
 
 
 def workloads_to_ask_about_shared_disks(advice: Advice) -> list[str]:
-    """Return the workloads that state or need shared disks, or that a guest cluster might cure."""
-    design, answers = advice.design, resolved_answers_of(advice).workloads
-    missing = {row.workload for row in assessment_of(advice).rows if row.status in MISSED}
+    """Return the workloads that state shared disks, or need them for a built or refused cluster."""
+    answers, blueprint = resolved_answers_of(advice).workloads, assessment_of(advice).blueprint
+    refused = {
+        obstacle.name
+        for obstacle in obstacles_to_design(advice)
+        if obstacle.subject == "workload" and obstacle.option == _GUEST_CLUSTER
+    }
     names = []
-    for workload in design.workloads:
+    for workload in advice.design.workloads:
         name = workload.name
         stated = any(key in workload.answers for key in SHARED_DISKS)
-        needed = answers[name][SHARED_DISKS[0]].status != NOT_ASKED
-        may_change = name in missing and is_deployment_open(design, name)
-        if (
-            stated
-            or needed
-            or (may_change and deployments_providing_method(design, workload, "guest-cluster"))
-        ):
+        shares_data = answers[name][SHARED_DISKS[0]].status != NOT_ASKED
+        is_built = blueprint.choice("guest_layer", name).option == _GUEST_CLUSTER
+        if stated or (shares_data and (is_built or name in refused)):
             names.append(name)
     return names

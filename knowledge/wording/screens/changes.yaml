@@ -1,7 +1,6 @@
 # The last change and what followed. What is filled in ({...}) is escaped before.
-changes.line.unjudged: {en: Last change, ja: 直前の変更}
+changes.line.other: {en: Last change, ja: 直前の変更}
 changes.line.verdict: {en: "Last change: new result", ja: "直前の変更: 判定に影響"}
-changes.line.design: {en: "Last change: new design", ja: "直前の変更: 構成に影響"}
 changes.line.nothing: {en: "Last change: same result", ja: "直前の変更: 判定は同じ"}
 changes.changed: {en: You changed, ja: 変更した内容}
 changes.followed: {en: What followed, ja: 設計への影響}

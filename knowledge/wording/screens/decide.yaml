@@ -9,11 +9,20 @@ decide.made: {en: Decided, ja: 決定済み}
 decide.keep: {en: Keep, ja: この案で決定}
 decide.choose: {en: "Choose…", ja: "選択…"}
 decide.search: {en: Search, ja: 具体案を探す}
-decide.ways-out: {en: Show solutions, ja: 対応案を表示}
+decide.accept: {en: Accept the risk, ja: リスクを受容}
+decide.skip: {en: Go on without, ja: 未回答で進める}
+decide.go: {en: Go to the open decisions, ja: 未決の判断事項へ移動}
 decide.keep-all: {en: Keep all as proposed, ja: すべて提案どおりに決定}
 decide.close: {en: Close, ja: 閉じる}
 plan.searching: {en: Working out the recommended changes, ja: 推奨する対策を検討しています}
-plan.first-of: {en: "We recommend {count} changes. The first: {first}", ja: "推奨する対策は {count} 件です。1 件目: {first}"}
+plan.apply-one: {en: "Apply…", ja: "適用…"}
+plan.options: {en: Other options, ja: ほかの選択肢}
+plan.taken: {en: Decided, ja: 実施}
+plan.accepted: {en: Risk accepted, ja: 見送り (リスクを受容)}
+plan.above: {en: The change above, ja: 上記の対策}
+plan.assumed.change: {en: "**Measure first:** the daily change is assumed. Your figure may make a change smaller or needless.", ja: "**先に実測してください。** 1 日の変更量は仮定値です。実測値によっては、対策を縮小または省略できます。"}
+plan.assumed.restore: {en: "**Measure first:** the speed of a restore is assumed. A timed restore may make a change smaller or needless.", ja: "**先に実測してください。** 復元の速度は仮定値です。実測値によっては、対策を縮小または省略できます。"}
+plan.assumed.answer: {en: "An answer here may settle the ruled-out condition.", ja: "次の回答によっては、満たせない前提条件を解消できます。"}
 plan.apply: {en: "Apply all…", ja: "すべて適用…"}
 plan.offer.one: {en: Apply the recommended change., ja: 推奨する対策を適用します。}
 plan.offer.many: {en: "Apply all {count} recommended changes.", ja: "推奨する {count} 件の対策をすべて適用します。"}

@@ -19,7 +19,6 @@ variants.reopen: {en: Leave the choice to the advisor again, ja: 採用を取り
 variants.take-hosts: {en: "Use {count} hosts", ja: "ホスト {count} 台にする"}
 variants.take: {en: Use this variant, ja: この案を採用}
 
-requirements.shortage: {en: "{subject} ({event}): {required} needed, {achieved} available.", ja: "{subject} ({event}): {required}が必要ですが、使用できるのは{achieved}です。"}
 requirements.choose: {en: Show the reasons for a requirement and what to change, ja: 判定の根拠と対応案を表示する要件}
 working: {en: "Working out the result…", ja: "結果を計算しています…"}
 requirements.confirm: {en: "I have checked: it is right", ja: 確認済みとして確定}

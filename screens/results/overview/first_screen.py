@@ -21,7 +21,6 @@ from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.search import trade_offs
 from screens.common.advice_index import Index, current_advice_index
 from screens.results import cure, picture_panel
-from screens.results.change_dialog import is_offer_opened_by
 from screens.results.cheaper_model import show_cheaper_hosts_offer as show_cheaper_model
 from screens.results.details import failures
 from screens.results.notices import Notice, current_notice
@@ -43,7 +42,9 @@ _MAX_RISKS_NAMED = 2
 """As many as fit beneath the rows on a laptop's screen in Japanese."""
 
 
-def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
+def show_overview(
+    button: DeltaGenerator, complete_banner: Callable[[], None]
+) -> Callable[[], None] | None:
     """Show the overview, and return a function that runs its slow searches.
 
     Call that function after the rest of the page is drawn. If there is no result yet, show only a
@@ -60,10 +61,11 @@ def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
             offer = st.empty()
             cure.ask_for_input_if_status_unknown(index)
             conditions.show_first_answerable_condition(index)
-            refusal.show_first_refusal(index.advice)
+            if not decision_list.is_open():  # else its row gives the reason
+                refusal.show_reason_for_first_refusal(index.advice)
             cure.offer_to_leave_out_unrunnable_guests(index)
-            plan_line = st.empty()
-        decisions = st.container() if st.session_state.get(decision_list.OPEN) else st.empty()
+            cure.ask_for_assumed_figures(index.advice)
+        decisions = st.container() if decision_list.is_open() else st.empty()
         rows, beside = st.columns([31, 69], gap="small")
         with beside:
             failure = picture_panel.show_picture_panel()
@@ -78,15 +80,13 @@ def show_overview(button: DeltaGenerator) -> Callable[[], None] | None:
         what_happens.show_recovery_table(index.advice)
 
     def finish() -> None:
-        if st.session_state.get(decision_list.OPEN):
+        complete_banner()
+        if decision_list.is_open():
             with decisions:
-                with st.container():  # the list keeps its place when the plan goes
-                    plan.show_plan_table(index.advice)
-                if not is_offer_opened_by(plan.APPLY_ALL):  # its buttons would wait for the list
+                with st.container():  # the list keeps its place when the findings go
+                    plan.show_findings(index.advice)
+                if not plan.is_dialog_opened_here(index.advice):  # it would wait for the list
                     decision_list.show_decisions(index.advice)
-        elif briefing_of(index.advice).misses:
-            with plan_line.container():
-                plan.show_plan_line(index.advice)
         with button:
             decision_list.show_decisions_button(index.advice)
         if since.changes_since_last_signature(index.advice) and cheaper_hosts_if_unsigned(

@@ -1,107 +1,204 @@
-"""The plan of a design with faults: as a table above the decisions, or else in one line."""
+"""The table of findings: each problem with its change and its buttons, open or decided."""
 
 from __future__ import annotations
 
 import streamlit as st
 
-from documents.writing.markdown import table
 from knowledge.advice import Advice
+from knowledge.briefing.answers.decided_options import options_of
+from knowledge.briefing.answers.findings import State
 from knowledge.briefing.answers.opening import improvements_of
-from knowledge.briefing.outcomes.misses import missed_rows_grouped_by_cure
-from knowledge.briefing.plan.model import Plan
+from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.plan.planning import plan_of
-from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.assessment.model import Row
-from knowledge.text.plan.results import improvements_sentence, plan_outcome_sentence
-from knowledge.text.search.plan import (
-    PlanRow,
-    improvement_rows,
-    plan_rows,
-)
-from knowledge.text.sentences import join_sentences
+from knowledge.text.search.plan import PlanRow, finding_rows
 from screens.common.knowledge_links import record_link
-from screens.results import cure
-from screens.results.change_dialog import show_offer_button
-from screens.results.decision_offers import offer_for_plan, plan_rows_of
-from screens.results.overview.decision_list import OPEN
-from screens.streamlit_support.escape_markdown import prose
+from screens.common.summary_text import plural_text
+from screens.common.verdict_badge import badge
+from screens.results.change_dialog import opener_of_dialog, show_offer_button
+from screens.results.decision_offers import offer_for_choice, offer_for_plan
+from screens.results.overview import decision_list
+from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current_language, ui_text
 
 APPLY_ALL = "plan-apply"
+_UNFOLDED = "finding-unfolded"
+"""The id of the one row whose options are shown. Those of a decided row take a search."""
+_COLUMN_WIDTHS = (0.3, 4, 4.2, 3.7)
 
 
-def show_plan_table(advice: Advice) -> None:
-    """Show the result after the plan, the button that applies it, and a row for each cause."""
-    plan, language = _searched_plan(advice), current_language()
-    if not (plan or improvements_of(advice)):
+def show_banner_buttons(advice: Advice) -> None:
+    """Offer to show and to apply the plan, unless the table is open or only answers are missing."""
+    plan = plan_of(advice)
+    if decision_list.is_open() or not plan:
         return
-    outcome = join_sentences(
-        [plan_outcome_sentence(advice, language), improvements_sentence(advice, language)], language
+    if not plan.steps and all(fault.cannot_be_judged for fault in plan.decisions):
+        return
+    count = _count_changes(advice)
+    label = (
+        plural_text("screens.banner.show", count)
+        if plan.steps
+        else ui_text("screens.banner.show.problems")
     )
-    rows = [*plan_rows(advice, language), *improvement_rows(advice, language)]
-    with st.container(key="result-plan", border=True, gap="xsmall"):
-        with st.container(horizontal=True, vertical_alignment="center"):
-            st.markdown(f"**{prose(outcome)}**", width="stretch")
-            cure.show_fields_of_assumed_figures(_worst_miss(advice) if plan else ())
-            _show_apply_button(advice, plan, ui_text("screens.plan.apply"), APPLY_ALL)
-        head = [ui_text(f"plan.column.{key}") for key in ("number", "problem", "change")]
-        st.markdown(table(head, map(_cells, rows)))
+    st.button(label, key="ways-out", on_click=decision_list.open_with_focus)
+    if plan.steps:
+        label = ui_text("screens.plan.apply-one" if count == 1 else "screens.plan.apply")
+        show_offer_button(label, "cure-apply", offer_for_plan(advice, plan), type="primary")
 
 
-def show_plan_line(advice: Advice) -> None:
-    """Offer the plan beneath the verdict, with the figures that could make a change needless."""
-    plan = _searched_plan(advice)
-    worst = _worst_miss(advice)
-    if not (worst or (plan and plan.steps)):  # what is only unknown has its own question
-        return
-    with st.container(horizontal=True, vertical_alignment="center"):
-        if plan:
-            st.markdown(_summary(advice, plan), width="stretch")
-        cure.show_fields_of_assumed_figures(worst)
-        label = ui_text("screens.decide.ways-out")
-        st.button(label, key="ways-out", on_click=st.session_state.__setitem__, args=(OPEN, True))
-        if plan and plan.steps:
-            is_one = _count_changes(advice, plan) == 1
-            label = ui_text("screens.offer.review" if is_one else "screens.plan.apply")
-            _show_apply_button(advice, plan, label, "cure-apply")
-
-
-def _worst_miss(advice: Advice) -> tuple[Row, ...]:
-    return next(missed_rows_grouped_by_cure(assessment_of(advice)), ())
-
-
-def _searched_plan(advice: Advice) -> Plan | None:
+def show_findings(advice: Advice) -> None:
+    """Show a row for each finding, and then the options of the one that is unfolded."""
     with st.spinner(ui_text("screens.plan.searching")):
-        plan = plan_of(advice)
-        improvements_of(advice)  # their trials belong under the spinner too
-        return plan
+        rows = finding_rows(advice, current_language())
+    if not rows:
+        return
+    unfolded = None
+    with st.container(key="result-plan", border=True, gap=None):
+        _show_head(advice, is_draft=all(row.finding.state is State.OPEN for row in rows))
+        for row in rows:
+            with st.container(key=f"finding-{row.numbered.id}", gap="xsmall"):
+                in_row = _show_row(advice, row)
+                if _is_unfolded(row):
+                    unfolded = st.container(key="finding-options", gap="xsmall"), row, in_row
+    if unfolded:
+        place, row, in_row = unfolded
+        with place:
+            _show_options(advice, row, in_row)
 
 
-def _count_changes(advice: Advice, plan: Plan | None) -> int:
+def is_dialog_opened_here(advice: Advice) -> bool:
+    """Tell whether a button of the table has opened the dialog."""
+    opener, rows = opener_of_dialog(), finding_rows(advice, current_language())
+    return opener.startswith((APPLY_ALL, *(f"choose-{row.numbered.id}-" for row in rows)))
+
+
+def _count_changes(advice: Advice) -> int:
+    plan = plan_of(advice)
     return len(plan.steps if plan else ()) + len(improvements_of(advice))
 
 
-def _summary(advice: Advice, plan: Plan) -> str:
-    first = f"**{prose(plan_rows_of(advice, plan.steps or plan.decisions)[0].change)}**"
-    if plan.steps and (count := _count_changes(advice, plan)) > 1:
-        return ui_text("screens.plan.first-of", count=count, first=first)
-    return first
+def _show_head(advice: Advice, *, is_draft: bool) -> None:
+    with st.container(key="findings-head"):
+        _, *columns, button = st.columns(_COLUMN_WIDTHS, vertical_alignment="center")
+    keys = ("problem", "change" if is_draft else "decided-change")
+    for column, key in zip(columns, keys, strict=True):
+        column.markdown(f"**{ui_text(f'plan.column.{key}')}**")
+    if _count_changes(advice):
+        with button.container(horizontal=True, horizontal_alignment="right"):
+            offer = offer_for_plan(advice, plan_of(advice))
+            show_offer_button(ui_text("screens.plan.apply"), APPLY_ALL, offer, type="primary")
 
 
-def _show_apply_button(advice: Advice, plan: Plan | None, label: str, key: str) -> None:
-    if _count_changes(advice, plan):
-        steps = plan.steps if plan else ()
-        rows = (row for step in steps for row in step.rows)
-        kind = cure.button_type((step.best_fix for step in steps), rows)
-        show_offer_button(label, key, offer_for_plan(advice, plan), type=kind)
+def _show_row(advice: Advice, row: PlanRow) -> list[Choice]:
+    """Show a row, and return the choices that can be taken in it."""
+    finding, numbered = row.finding, row.numbered
+    number, problem, change, actions = st.columns(_COLUMN_WIDTHS, vertical_alignment="center")
+    number.markdown(f"**{numbered.number}**")
+    problem.markdown(_problem_markdown(row))
+    change.markdown(_change_markdown(row))
+    offered = _choices_in_row(advice, row)
+    with actions.container(
+        horizontal=True, horizontal_alignment="right", vertical_alignment="center", gap="xsmall"
+    ):
+        if finding.state is State.TAKEN:
+            st.markdown(f":material/check: {ui_text('screens.plan.taken')}", width="content")
+        elif finding.state is State.ACCEPTED:
+            st.markdown(badge(ui_text("screens.plan.accepted"), "orange"), width="content")
+        for choice in offered:
+            _show_button(advice, row, choice)
+        st.button(
+            ui_text("screens.plan.options"),
+            key=f"options-{numbered.id}",
+            icon=":material/expand_less:" if _is_unfolded(row) else ":material/expand_more:",
+            icon_position="right",
+            on_click=st.session_state.__setitem__,
+            args=(_UNFOLDED, "" if _is_unfolded(row) else numbered.id),
+        )
+    for choice in offered:
+        if choice.asks:
+            decision_list.show_fields(numbered, choice)
+    return offered
 
 
-def _cells(row: PlanRow) -> list[str]:
+def _choices_in_row(advice: Advice, row: PlanRow) -> list[Choice]:
+    """Return what we recommend and, while the row is open, doing without it."""
+    is_open = row.finding.state is State.OPEN
+    if not (is_open or row.finding.is_outdated):
+        return []
+    return [
+        choice
+        for choice in options_of(advice, row.numbered)
+        if (is_open if choice.is_current else choice.is_recommended)
+    ]
+
+
+def _show_button(advice: Advice, row: PlanRow, choice: Choice) -> None:
+    numbered = row.numbered
+    if choice.is_current:
+        decision_list.show_keep_button(
+            advice, numbered, choice, is_risk=True, focus_next=f"options-{numbered.id}"
+        )
+    elif numbered.decision.is_postponed:
+        label, key = ui_text("screens.decide.search"), f"search-{numbered.id}"
+        st.button(label, key=key, type="primary", on_click=_search, args=(numbered.id,))
+    elif not choice.asks:
+        label = row.revision or row.change
+        offer = offer_for_choice(advice, numbered, choice, label)
+        key = decision_list.key_of_choice(numbered, choice)
+        show_offer_button(ui_text("screens.plan.apply-one"), key, offer, type="primary")
+
+
+def _search(decision_id: str) -> None:
+    st.session_state[_UNFOLDED] = st.session_state[decision_list.ASKED_FOR] = decision_id
+
+
+def _is_unfolded(row: PlanRow) -> bool:
+    return bool(st.session_state.get(_UNFOLDED) == row.numbered.id)
+
+
+def _show_options(advice: Advice, row: PlanRow, in_row: list[Choice]) -> None:
+    """Show all options with their consequences, without repeating the row's text and buttons."""
+    with st.spinner(ui_text("screens.decide.working")):
+        text = decision_list.worded_decision(advice, row.numbered)
+    is_found = text.numbered.is_asked_for and row.numbered.decision.is_postponed
+    taken_in_row = {choice.id for choice in in_row if choice.is_current or not is_found}
+    decision_list.show_column_headings()
+    for worded in text.choices:
+        decision_list.show_choice(
+            advice,
+            text,
+            worded,
+            name=ui_text("screens.plan.above") if _is_told_by(row, worded.choice) else "",
+            has_button=worded.choice.id not in taken_in_row,
+        )
+    decision_list.show_remark_field(text)
+
+
+def _is_told_by(row: PlanRow, choice: Choice) -> bool:
+    finding = row.finding
+    if not (finding.change or finding.improvement):
+        return False
+    if finding.state is State.TAKEN:
+        return choice.is_current
+    return choice.is_recommended and not choice.is_current
+
+
+def _problem_markdown(row: PlanRow) -> str:
     source = ui_text("screens.decide.source")
-    problem = " ".join(
-        prose(own.text) + (f" ({record_link(own.record.id, source)})" if own.record else "")
-        for own in row.causes
+    return " ".join(
+        prose(cause.text) + (f" ({record_link(cause.record.id, source)})" if cause.record else "")
+        for cause in row.causes
     )
+
+
+def _change_markdown(row: PlanRow) -> str:
+    numbered = row.numbered
     concession = f"**{prose(row.concession)}** " if row.concession else ""
     mark = f"*{prose(row.mark)}* " if row.mark else ""
-    return [str(row.numbered.number), problem, mark + concession + prose(row.work)]
+    lines = [mark + concession + prose(row.work)]
+    if row.revision:
+        lines.append(f"**{prose(row.revision)}**")
+    if numbered.is_reopened:
+        lines.append(prose(ui_text("deciding.reopened")))
+    if numbered.reply.remark and not _is_unfolded(row):
+        lines.append(escaped(ui_text("plan.remark", remark=numbered.reply.remark)))
+    return "  \n".join(lines)

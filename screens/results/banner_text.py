@@ -1,0 +1,188 @@
+"""The sentences of the status banner: the result, and what the plan makes of it. Not escaped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+
+from knowledge.advice import Advice
+from knowledge.briefing.answers.findings import changes_without_row
+from knowledge.briefing.answers.opening import (
+    decisions_on_built_guest_clusters,
+    opposed_guest_cluster_decisions,
+)
+from knowledge.briefing.answers.replies import has_reply_on_miss, numbered_decisions
+from knowledge.briefing.answers.taken_fixes import taken_fixes
+from knowledge.briefing.briefing import Briefing, briefing_of
+from knowledge.briefing.outcomes.misses import is_memory_check_skipped
+from knowledge.briefing.plan.causes import causes_of
+from knowledge.briefing.plan.diagnosis import problem_of
+from knowledge.briefing.plan.model import Plan
+from knowledge.briefing.plan.planning import plan_with_accepted_misses
+from knowledge.briefing.plan.result import conditions_besides_plan, leaves_only_accepted_misses
+from knowledge.briefing.standing import Standing
+from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.machine_sets import display_name_for_subjects, join_names_with_and
+from knowledge.text.estate.refusal_grounds import SourcedText
+from knowledge.text.estate.verdict import (
+    design_status_sentences,
+    refused_wish_sentences,
+    status_and_wish_sentences,
+)
+from knowledge.text.plan.problems import problem_sentences
+from knowledge.text.plan.results import numbers_text, opening_result
+from knowledge.text.search.customer_decisions import decision_subject
+
+_GUEST_CLUSTER = "guest-cluster"
+_MAX_ACCEPTED_NAMED = 2
+
+
+def depends_on_plan(advice: Advice) -> bool:
+    """Tell whether the banner says more once the plan and the decided fixes are worked out."""
+    return bool(briefing_of(advice).misses) or has_reply_on_miss(advice)
+
+
+def sentences_before_plan(advice: Advice, language: str) -> list[SourcedText]:
+    """Return the banner as far as it takes no search: the result and its most serious cause."""
+    briefing = briefing_of(advice)
+    on_status, on_wishes = status_and_wish_sentences(briefing, language)
+    if not briefing.misses:
+        return [*on_status, *on_wishes]
+    told = [on_status[0], *_first_cause(advice, language)]
+    return _with_statements(told, briefing, _layered_on_request(briefing.blueprint), language)
+
+
+def sentences_with_plan(advice: Advice, language: str) -> list[SourcedText]:
+    """Return the result, the accepted risks, and the assessed result after the plan."""
+    briefing, plan = briefing_of(advice), plan_with_accepted_misses(advice)
+    if not briefing.misses:
+        headline, remarks = opening_result(advice, language)
+        return [SourcedText(headline), *remarks, *status_and_wish_sentences(briefing, language)[1]]
+    if plan is None:
+        return sentences_before_plan(advice, language)
+    told = design_status_sentences(briefing, language)[:1]
+    if plan.accepted and not (plan.steps and _leaves_only_accepted(advice, plan)):
+        told.append(SourcedText(_accepted_text(advice, plan, "accepted", language)))
+    if plan.steps:
+        told.append(SourcedText(_outcome_sentence(advice, plan, language)))
+    elif plan.decisions:
+        told += _first_cause(advice, language, plan)
+    return _with_statements(told, briefing, _layered_against_advice(advice), language)
+
+
+def _first_cause(advice: Advice, language: str, plan: Plan | None = None) -> list[SourcedText]:
+    """Return one sentence on the first cause, or on the first that the plan leaves open."""
+    briefing = briefing_of(advice)
+    in_verdict = design_status_sentences(briefing, language)[1:2]
+    causes = plan.decisions if plan else causes_of(advice)
+    if briefing.assessment.denied_conditions or not causes:
+        return in_verdict
+    problem = problem_of(advice, causes[:1], today=advice)
+    return [*islice(problem_sentences(problem, language), 1)] or in_verdict
+
+
+def _leaves_only_accepted(advice: Advice, plan: Plan) -> bool:
+    return not plan.is_partial and leaves_only_accepted_misses(advice, plan)
+
+
+def _accepted_text(advice: Advice, plan: Plan, key: str, language: str) -> str:
+    rows = [row for row in numbered_decisions(advice) if row.decision in plan.accepted]
+    named = (
+        _phrase(
+            "named",
+            language,
+            number=row.number,
+            subject=decision_subject(advice, row.decision, language),
+        )
+        for row in rows
+    )
+    listed = (
+        join_names_with_and(named, language)
+        if len(rows) <= _MAX_ACCEPTED_NAMED
+        else numbers_text([row.number for row in rows], language)
+    )
+    return _phrase(f"{key}.{_plural(len(rows))}", language, rows=listed)
+
+
+def _outcome_sentence(advice: Advice, plan: Plan, language: str) -> str:
+    changes = _changes_clause(advice, plan, language)
+    limits = ".".join(_limits_of_outcome(advice, plan))
+    limit = limits and _phrase(f"limit.{limits}", language)
+    if _leaves_only_accepted(advice, plan):
+        risks = _accepted_text(advice, plan, "risks", language)
+        return _phrase("then.accepted", language, changes=changes, limit=limit, risks=risks)
+    status = briefing_of(plan.after).assessment.status
+    if plan.is_partial or not status.is_met:
+        return _phrase(
+            f"then.{'partial' if plan.is_partial else status}", language, changes=changes
+        )
+    is_short = briefing_of(advice).overall_status is Standing.NOT_MET and not plan.accepted
+    key = "it-would" if is_short else "met"
+    return _phrase(f"then.{key}", language, changes=changes, limit=limit)
+
+
+def _changes_clause(advice: Advice, plan: Plan, language: str) -> str:
+    count, key = len(plan.steps), "with.more" if taken_fixes(advice) else "with"
+    changes = _phrase(f"{key}.{_plural(count)}", language, count=count)
+    if not (relaxing := sum(step.best_fix.is_concession for step in plan.steps)):
+        return changes
+    key = "only" if count == 1 else _plural(relaxing)
+    return _phrase(f"relaxing.{key}", language, changes=changes, count=relaxing)
+
+
+def _limits_of_outcome(advice: Advice, plan: Plan) -> Iterator[str]:
+    """Yield what a met result rests on, apart from the changes in the table."""
+    conditions = conditions_besides_plan(advice, plan)
+    if any(not condition.changes or changes_without_row(advice) for condition in conditions):
+        yield "conditions"
+    if is_memory_check_skipped(briefing_of(plan.after).assessment):
+        yield "unsized"
+
+
+def _with_statements(
+    told: list[SourcedText], briefing: Briefing, layered: list[str], language: str
+) -> list[SourcedText]:
+    """Add who cannot have a guest cluster or a replica, and our advice against two layers."""
+    refused = (
+        miss
+        for miss in briefing.misses
+        if (ground := miss.rows[0].ground) and ground.option in (_GUEST_CLUSTER, HYPER_V_REPLICA)
+    )
+    told = [*told, *refused_wish_sentences(briefing, refused, language)]
+    if layered:
+        whom = display_name_for_subjects(briefing.blueprint, layered, language)
+        told.append(SourcedText(_phrase("two-layers", language, whom=whom)))
+    return list({sentence.text: sentence for sentence in told}.values())
+
+
+def _layered_on_request(blueprint: Blueprint) -> list[str]:
+    """Return the systems whose guest cluster on a host cluster is discouraged, and not our idea."""
+    return [
+        name
+        for name, topic, option in blueprint.discouraged_wishes
+        if (topic, option) == ("guest_layer", _GUEST_CLUSTER)
+        if (name, topic, option) not in blueprint.our_discouraged_wishes
+        if any(
+            vm.cluster in blueprint.clusters and blueprint.clusters[vm.cluster].clustered
+            for vm in blueprint.workloads[name].machines
+        )
+    ]
+
+
+def _layered_against_advice(advice: Advice) -> list[str]:
+    """Where a decision weighs the guest cluster, its advice counts, as on page one."""
+    weighed, opposed = (
+        [name for numbered in decisions(advice) for name in numbered.decision.workloads]
+        for decisions in (decisions_on_built_guest_clusters, opposed_guest_cluster_decisions)
+    )
+    requested = _layered_on_request(briefing_of(advice).blueprint)
+    return [*(name for name in requested if name not in weighed), *opposed]
+
+
+def _plural(count: int) -> str:
+    return "one" if count == 1 else "many"
+
+
+def _phrase(key: str, language: str, /, **values: object) -> str:
+    return phrase(f"screens.banner.{key}", language, **values)
