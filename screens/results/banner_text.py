@@ -38,9 +38,12 @@ _GUEST_CLUSTER = "guest-cluster"
 _MAX_ACCEPTED_NAMED = 2
 
 
-def depends_on_plan(advice: Advice) -> bool:
-    """Tell whether the banner says more once the plan and the decided fixes are worked out."""
-    return bool(briefing_of(advice).misses) or has_reply_on_miss(advice)
+def depends_on_decisions(advice: Advice) -> bool:
+    """Tell whether the banner may say more once the plan and the decisions are worked out."""
+    briefing = briefing_of(advice)
+    blueprint = briefing.blueprint
+    methods = (blueprint.choice("guest_layer", name).option for name in blueprint.workloads)
+    return bool(briefing.misses) or has_reply_on_miss(advice) or _GUEST_CLUSTER in methods
 
 
 def sentences_before_plan(advice: Advice, language: str) -> list[SourcedText]:
@@ -50,15 +53,14 @@ def sentences_before_plan(advice: Advice, language: str) -> list[SourcedText]:
     if not briefing.misses:
         return [*on_status, *on_wishes]
     told = [on_status[0], *_first_cause(advice, language)]
-    return _with_statements(told, briefing, _layered_on_request(briefing.blueprint), language)
+    return _with_statements(told, briefing, [], language)
 
 
 def sentences_with_plan(advice: Advice, language: str) -> list[SourcedText]:
     """Return the result, the accepted risks, and the assessed result after the plan."""
     briefing, plan = briefing_of(advice), plan_with_accepted_misses(advice)
     if not briefing.misses:
-        headline, remarks = opening_result(advice, language)
-        return [SourcedText(headline), *remarks, *status_and_wish_sentences(briefing, language)[1]]
+        return _sentences_without_misses(advice, language)
     if plan is None:
         return sentences_before_plan(advice, language)
     told = design_status_sentences(briefing, language)[:1]
@@ -69,6 +71,17 @@ def sentences_with_plan(advice: Advice, language: str) -> list[SourcedText]:
     elif plan.decisions:
         told += _first_cause(advice, language, plan)
     return _with_statements(told, briefing, _layered_against_advice(advice), language)
+
+
+def _sentences_without_misses(advice: Advice, language: str) -> list[SourcedText]:
+    briefing = briefing_of(advice)
+    on_status, on_wishes = status_and_wish_sentences(briefing, language)
+    if has_reply_on_miss(advice):
+        headline, remarks = opening_result(advice, language)
+        on_status = [SourcedText(headline), *remarks]
+    in_wishes = _layered_on_request(briefing.blueprint)
+    layered = [name for name in _layered_against_advice(advice) if name not in in_wishes]
+    return _with_statements([*on_status, *on_wishes], briefing, layered, language)
 
 
 def _first_cause(advice: Advice, language: str, plan: Plan | None = None) -> list[SourcedText]:

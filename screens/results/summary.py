@@ -92,7 +92,7 @@ def _show_status_banner(index: Index) -> Callable[[], None]:
         complete()
         return _nothing_to_complete
     show(banner_text.sentences_before_plan(advice, language))
-    return complete if banner_text.depends_on_plan(advice) else _nothing_to_complete
+    return complete if banner_text.depends_on_decisions(advice) else _nothing_to_complete
 
 
 def _missing_answer_lines(index: Index) -> Iterator[str]:

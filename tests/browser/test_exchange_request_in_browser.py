@@ -23,7 +23,7 @@ DECLINED = {
 
 def check_refusal(user):
     expect(widget(user.page, "status-not-met")).to_contain_text(MAIL)
-    expect(widget(user.page, "summary")).to_contain_text(REASON[user.language])
+    expect(widget(user.page, "result-refusal")).to_contain_text(REASON[user.language])
 
 
 def check_signed_rationale(user, rationale):

@@ -278,8 +278,14 @@ class _Job:
         if button is not None and self.page.control("close-decisions") is None:
             self.send(button, trigger_value=True, only_looks=True)
 
+    def unfold_options(self, key_start="options-"):
+        folds = [one for one in self.page.controls() if key_of(one).startswith(key_start)]
+        if folds and self.page.control("close-decisions") is not None:
+            self.send(self.source.choice(folds), trigger_value=True, only_looks=True)
+
     def take_a_choice(self):
         self.open_decisions()
+        self.unfold_options()
         choices = [one for one in self.page.controls() if key_of(one).startswith(_CHOOSING)]
         if choices:
             self.press(self.source.choice(choices))
@@ -310,12 +316,13 @@ class _Job:
         self.open_decisions()
         if self.page.control("close-decisions") is None:
             return
+        self.unfold_options()
         design, advice = (
             with_missing_required_answers_filled(self.page.design),
             self.page.last_advice,
         )
         ways = [
-            (one, back)
+            (one, back, own.id)
             for own in numbered_decisions(advice)
             if own.reply.is_blank and (back := f"choose-{own.id}-{own.decision.current}")
             for one in self.page.controls()
@@ -323,11 +330,13 @@ class _Job:
         ]
         if not ways:
             return
-        there, back = self.source.choice(ways)
+        there, back, decision_id = self.source.choice(ways)
         self.press(there)
         self.press(self.page.control("offer-apply"))
         self.source.choice([self.save_and_reopen, self.sign_without_prices, self.switch_language])()
         self.open_decisions()
+        if self.page.control(back) is None:
+            self.unfold_options(f"options-{decision_id}")
         assert self.page.control(back) is not None, f"there is no way back by {back}"
         self.press(self.page.control(back))
         self.press(self.page.control("offer-apply"))

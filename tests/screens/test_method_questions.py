@@ -30,6 +30,13 @@ def test_a_guest_cluster_is_asked_about_disks_and_a_single_vm_about_detection():
     assert workloads_to_ask_about_shared_disks(advice) == ["DB"]
 
 
+def test_no_shared_disks_are_asked_for_a_vm_that_could_be_clustered_but_is_not():
+    app = "{name: APP, site: HQ, product: other, cluster_aware: generic}"
+    assert workloads_to_ask_about_shared_disks(recommended(design_with(app), AS_OF)) == []
+    wished = app.replace("}", ", wishes: {guest_layer: guest-cluster}}")
+    assert workloads_to_ask_about_shared_disks(recommended(design_with(wished), AS_OF)) == ["APP"]
+
+
 def test_answers_change_what_is_built_and_can_be_taken_back():
     def built():
         blueprint = blueprint_of(at.session_state["advice"])

@@ -21,7 +21,7 @@ def click(at, prefix):
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize(("view", "button"), [("overview", "cure-apply"), ("why", "method-remedy")])
+@pytest.mark.parametrize(("view", "button"), [("overview", "plan-apply"), ("why", "method-remedy")])
 def test_a_method_is_applied_as_the_cure_and_undone(view, button):
     design = stated("product: other, cluster_aware: generic, tolerated: {outage: 2 min}")
     at = opened("en", design, view)
@@ -29,6 +29,8 @@ def test_a_method_is_applied_as_the_cure_and_undone(view, button):
         at.button(key="method-open\nW\nhost-loss\nhost-cluster").click().run()
     (row,) = plan_rows(at.session_state["advice"], "en")
     assert "guest cluster" in row.change
+    if view == "overview":
+        at.button(key="ways-out").click().run()
     assert row.change in plain(markdown(at))
     assert click(at, button) == []
     assert design_of(at.button(key="applied-undo").click().run()) == design
@@ -38,8 +40,8 @@ def test_a_stretched_cluster_is_offered_beside_a_refusal():
     near = "links: [{between: [Main, DR], round_trip: up-to-5}]"
     design = stated("product: other, disaster: {loss: 0, outage: 10 min}", other=SAN, more=near)
     at = opened("en", design, "overview")
-    assert "Form one stretched cluster" in plain(markdown(at))
-    assert click(at, "cure-apply") == []
+    assert "Form one stretched cluster" in plain(markdown(at.button(key="ways-out").click().run()))
+    assert click(at, "plan-apply") == []
 
 
 @pytest.mark.sweep

@@ -1,11 +1,17 @@
 """The screens tell one plan, which is applied as a whole or step by step."""
 
+from dataclasses import replace
+
 import pytest
 
 from knowledge.briefing.answers.opening import advice_after_all_changes
 from knowledge.briefing.answers.row_decisions import decision_on_row
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.polite import to_polite_japanese
+from knowledge.text.search.plan import finding_rows
+from screens.results import banner_text
 from screens.results.overview import decision_list, plan
 from tests.support.designs.existing_office import NO_WITNESS, ONE_PATH, SHORT, office
 from tests.support.jobs.starts import stored_design
@@ -14,7 +20,15 @@ from tests.support.jobs.step_checks import (
     assert_plan_delivered,
     fresh_advice,
 )
-from tests.support.screens.screen_driver import design_of, example, markdown, opened, plain, take
+from tests.support.screens.screen_driver import (
+    design_of,
+    example,
+    markdown,
+    opened,
+    plain,
+    show_tab,
+    take,
+)
 
 TWO_FAULTS = stored_design("target-out-of-reach")
 
@@ -51,6 +65,85 @@ def test_apply_all_names_the_relaxed_target_and_is_undone_in_one_step():
     assert design_of(at.button(key="applied-undo").click().run()) == TWO_FAULTS
 
 
+def buttons_of(at, decision):
+    return [button.label for button in at.container(key=f"finding-{decision.id}").button]
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_each_change_stands_once_even_with_its_options(language):
+    at = opened(language, TWO_FAULTS, "overview", answers=False)
+    at.button(key="ways-out").click().run()
+    for row in finding_rows(at.session_state["advice"], language):
+        change = to_polite_japanese(row.concession or row.work)
+        assert plain(markdown(at)).count(change) == 1
+        assert at.button(key=f"choose-{row.numbered.id}-accept").label == phrase(
+            "screens.decide.accept", language
+        )
+        at.button(key=f"options-{row.numbered.id}").click().run()
+        assert not at.exception
+        assert plain(markdown(at)).count(change) == 1
+
+
+def test_decided_rows_stay_and_their_options_wait_until_they_are_opened(monkeypatch):
+    worded, word = [], decision_list.listed_decision_text
+
+    def listed(advice, numbered, language):
+        worded.append(numbered.id)
+        return word(advice, numbered, language)
+
+    monkeypatch.setattr(decision_list, "listed_decision_text", listed)
+    at = decisions()
+    memory, target = shown_plan(at).steps
+    assert buttons_of(at, memory) == ["Apply…", "Accept the risk", "Other options"]
+    assert at.button(key=f"choose-{target.id}-concede").proto.type == "primary"
+    problem = plain(text_in(at, f"finding-{memory.id}")).splitlines()[1]
+    take(at, f"choose-{memory.id}-cure")
+    at.button(key=f"choose-{target.id}-accept").click().run()
+    assert problem in plain(text_in(at, f"finding-{memory.id}"))
+    assert "Decided" in text_in(at, f"finding-{memory.id}")
+    assert "Risk accepted" in text_in(at, f"finding-{target.id}")
+    assert buttons_of(at, memory) == buttons_of(at, target) == ["Other options"]
+    assert not {memory.id, target.id} & {*worded}
+
+    at.button(key=f"options-{target.id}").click().run()
+    at.text_input(key=f"own-remark-{target.id}").set_value("Agreed in *May*").run()
+    at.button(key=f"options-{target.id}").click().run()
+    assert r"Agreed in \*May\*" in text_in(at, f"finding-{target.id}")
+    at.button(key=f"options-{target.id}").click().run()
+    take(at, f"choose-{target.id}-concede")
+    assert design_of(at).workload("Files").answers["disaster.loss"] > 0
+
+
+def test_a_change_that_has_become_needless_is_withdrawn_from_its_row():
+    at = decisions(office(SHORT))
+    (memory,) = shown_plan(at).steps
+    design = design_of(take(at, f"choose-{memory.id}-cure"))
+    smaller = (replace(one, answers={**one.answers, "memory": 2}) for one in design.workloads)
+    at.session_state["design"] = replace(design, workloads=tuple(smaller))
+    assert "We now recommend" in text_in(at.run(), f"finding-{memory.id}")
+    withdrawn = design_of(take(at, f"choose-{memory.id}-withdraw"))
+    assert withdrawn.sites == office(SHORT).sites
+
+
+def test_a_single_point_is_accepted_as_a_risk_and_stays_in_the_table():
+    at = overview(office(ONE_PATH, NO_WITNESS)).button(key="open-decisions").click().run()
+    row = finding_rows(at.session_state["advice"], "en")[0].numbered
+    assert buttons_of(at, row) == ["Apply…", "Accept the risk", "Other options"]
+    at.button(key=f"choose-{row.id}-{row.decision.current}").click().run()
+    assert "Risk accepted" in text_in(at, f"finding-{row.id}")
+    assert design_of(at).sites == office(ONE_PATH, NO_WITNESS).sites
+
+
+def test_the_signing_dialog_leads_to_the_open_decisions():
+    at = opened("en", TWO_FAULTS, "hand-over", answers=False)
+    at.button(key="open-sign").click().run()
+    at.button(key="sign-to-decisions").click().run()
+    assert at.button(key="plan-apply")
+    show_tab(at, "hand-over")
+    assert "sign-now" not in [button.key for button in at.button]
+    assert design_of(at) == TWO_FAULTS
+
+
 def test_apply_all_takes_the_rows_that_are_not_required_although_nothing_is_missed():
     at = overview(office(ONE_PATH, NO_WITNESS)).button(key="open-decisions").click().run()
     told = advice_after_all_changes(at.session_state["advice"])
@@ -63,18 +156,18 @@ def test_apply_all_takes_the_rows_that_are_not_required_although_nothing_is_miss
 
 
 @pytest.mark.sweep
-def test_the_offer_beneath_the_verdict_counts_and_takes_a_single_path():
+def test_the_offer_in_the_banner_also_takes_a_single_path():
     at = overview(office(ONE_PATH, SHORT))
     told = advice_after_all_changes(at.session_state["advice"])
-    assert "We recommend 2 changes" in markdown(at)
+    assert "With 1 change it would" in markdown(at), "the second path is not required"
     assert_all_changes_delivered(told, design_of(take(at, "cure-apply")))
 
 
 @pytest.mark.sweep
-def test_the_offer_beneath_the_verdict_is_the_whole_plan():
+def test_the_offer_in_the_banner_is_the_whole_plan():
     at = overview()
     told = shown_plan(at)
-    assert "We recommend 2 changes" in markdown(at)
+    assert "With 2 changes, one of which relaxes a target, it would" in plain(markdown(at))
     assert_plan_delivered(told, design_of(take(at, "cure-apply")))
 
 
@@ -86,6 +179,7 @@ def test_a_refused_step_is_left_out_and_an_applied_one_can_be_withdrawn():
     applied = design_of(take(at, "plan-apply"))
     assert applied.workload("Files").answers["disaster.loss"] == 0
     assert applied.sites[0].answers["host_installed_memory"] > 80
+    at.button(key=f"options-{memory.id}").click().run()
     withdrawn = design_of(take(at, f"choose-{memory.id}-accept"))
     assert withdrawn.sites[0].answers == TWO_FAULTS.sites[0].answers
 
@@ -105,11 +199,12 @@ def test_the_verdict_waits_for_no_plan_and_the_plan_for_no_effects(monkeypatch):
         plan.st.stop()
 
     with monkeypatch.context() as patch:
-        patch.setattr(plan, "plan_of", interrupt)
+        patch.setattr(banner_text, "plan_with_accepted_misses", interrupt)
         at = overview()
     assert "not met" in text_in(at, "recommendation")
+    assert "A VM of Files has 80 GB" in text_in(at, "recommendation")
     assert at.session_state["advice"].worked_out("plan") is None
-    monkeypatch.setattr(decision_list, "decision_text", interrupt)
+    monkeypatch.setattr(decision_list, "listed_decision_text", interrupt)
     assert at.run().button(key="ways-out").click().run().button(key="plan-apply")
 
 

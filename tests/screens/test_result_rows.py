@@ -215,7 +215,7 @@ def test_an_assumed_daily_change_that_decides_is_asked_first():
     field = key("en", "daily_change_percent", "site", design.sites[0].name, "main")
     assert opened("en", design, "follow-up", answers=False).number_input[0].key == field
     at = result(design)
-    assert at.button(key="cure-apply").proto.type == "secondary"
+    assert "Measure first" in markdown(at)
     answer(at, key("en", "daily_change_percent", "site", design.sites[0].name, "cure"), "2")
     assert design_of(at).sites[0].answers["daily_change_percent"] == 2
     assert "974" not in markdown(at)
