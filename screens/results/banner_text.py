@@ -8,6 +8,7 @@ from itertools import islice
 from knowledge.advice import Advice
 from knowledge.briefing.answers.findings import changes_without_row
 from knowledge.briefing.answers.opening import (
+    advice_after_all_changes,
     decisions_on_built_guest_clusters,
     opposed_guest_cluster_decisions,
 )
@@ -19,7 +20,11 @@ from knowledge.briefing.plan.causes import causes_of
 from knowledge.briefing.plan.diagnosis import problem_of
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_with_accepted_misses
-from knowledge.briefing.plan.result import conditions_besides_plan, leaves_only_accepted_misses
+from knowledge.briefing.plan.result import (
+    conditions_besides_plan,
+    leaves_only_accepted_misses,
+    objections_removed_by_plan,
+)
 from knowledge.briefing.standing import Standing
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
 from knowledge.text.catalogue import phrase
@@ -43,7 +48,13 @@ def depends_on_decisions(advice: Advice) -> bool:
     briefing = briefing_of(advice)
     blueprint = briefing.blueprint
     methods = (blueprint.choice("guest_layer", name).option for name in blueprint.workloads)
-    return bool(briefing.misses) or has_reply_on_miss(advice) or _GUEST_CLUSTER in methods
+    may_have_findings = any(cluster.existing for cluster in blueprint.clusters.values())
+    return bool(
+        briefing.misses
+        or may_have_findings
+        or has_reply_on_miss(advice)
+        or _GUEST_CLUSTER in methods
+    )
 
 
 def sentences_before_plan(advice: Advice, language: str) -> list[SourcedText]:
@@ -74,14 +85,15 @@ def sentences_with_plan(advice: Advice, language: str) -> list[SourcedText]:
 
 
 def _sentences_without_misses(advice: Advice, language: str) -> list[SourcedText]:
+    """Return the opening of page one, without the objections that a row of the table tells."""
     briefing = briefing_of(advice)
-    on_status, on_wishes = status_and_wish_sentences(briefing, language)
-    if has_reply_on_miss(advice):
-        headline, remarks = opening_result(advice, language)
-        on_status = [SourcedText(headline), *remarks]
+    headline, remarks = opening_result(advice, language)
+    in_rows = objections_removed_by_plan(advice, advice_after_all_changes(advice))
+    _, on_wishes = status_and_wish_sentences(briefing, language, without=in_rows)
     in_wishes = _layered_on_request(briefing.blueprint)
     layered = [name for name in _layered_against_advice(advice) if name not in in_wishes]
-    return _with_statements([*on_status, *on_wishes], briefing, layered, language)
+    told = [SourcedText(headline), *remarks, *on_wishes]
+    return _with_statements(told, briefing, layered, language)
 
 
 def _first_cause(advice: Advice, language: str, plan: Plan | None = None) -> list[SourcedText]:

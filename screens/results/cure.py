@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 import streamlit as st
@@ -71,25 +72,33 @@ def offer_step_of_plan(advice: Advice, row: Row, key: str) -> None:
 
 
 def ask_for_assumed_figures(advice: Advice) -> None:
-    """Ask for the figures that the worst miss assumes; they may make its fix needless."""
-    row = next((rows[0] for rows in missed_rows_grouped_by_cure(assessment_of(advice))), None)
-    if not (row and row.status.is_not_met_or_at_risk):
+    """Ask for the figures that the worst miss assumes, and say why."""
+    rows = next(missed_rows_grouped_by_cure(assessment_of(advice)), ())
+    if not _assumed_figures(rows):
         return
-    fields: list[tuple[Place, str]] = []
-    if site := row.assumed_change_at:
-        fields.append((Place("site", (site,)), DAILY_CHANGE))
-    if site := row.untested_rate_at:
-        fields.append((Place("site", (site,)), RESTORE_RATE))
-    if is_status_set_by_denial(row):
-        fields += ((Place(key.entity, (key.name,)), key.question) for key in row.missing)
-    if not fields:
-        return
+    row = rows[0]
     why = "change" if row.assumed_change_at else "restore" if row.untested_rate_at else "answer"
     with st.container(key="result-figures", horizontal=True, vertical_alignment="center"):
         st.markdown(ui_text(f"screens.plan.assumed.{why}"), width="stretch")
-        for place, question in fields:
-            with st.container(width=_FIELD_WIDTH):
-                show_field_with_short_label(place, question, _CHANGE_FIELD)
+        show_fields_of_assumed_figures(rows)
+
+
+def show_fields_of_assumed_figures(rows: Sequence[Row]) -> None:
+    """Ask for the figures that a group of missed rows assumes; they may make its fix needless."""
+    for place, question in _assumed_figures(rows):
+        with st.container(width=_FIELD_WIDTH):
+            show_field_with_short_label(place, question, _CHANGE_FIELD)
+
+
+def _assumed_figures(rows: Sequence[Row]) -> list[tuple[Place, str]]:
+    if not (rows and rows[0].status.is_not_met_or_at_risk):
+        return []
+    row = rows[0]
+    of_sites = ((row.assumed_change_at, DAILY_CHANGE), (row.untested_rate_at, RESTORE_RATE))
+    figures = [(Place("site", (site,)), question) for site, question in of_sites if site]
+    if is_status_set_by_denial(row):
+        figures += ((Place(key.entity, (key.name,)), key.question) for key in row.missing)
+    return figures
 
 
 def offer_to_leave_out_unrunnable_guests(index: Index) -> None:

@@ -107,16 +107,16 @@ def test_a_proposal_is_shown_where_the_hosts_are_settled():
 
 
 @pytest.mark.sweep
-def test_a_shortage_after_taking_a_variant_turns_the_banner_red():
+def test_a_shortage_after_taking_a_variant_is_told_in_the_banner():
     at = opened("en", parse(OPEN).design, "architecture", unfold=True)
     take(at, "take\n1")
-    assert "does not meet" not in headline(at)
+    assert "may miss a requirement" not in headline(at)
     answer(at, key("en", "host_count", "site", "Main"), "2")
     answer(at, key("en", "host_cores", "site", "Main"), "16")
     app = design_of(at).workload("APP")
     grown = replace(app, answers={**app.answers, "instances": 40, "memory": 1})
     at.session_state["design"] = replace(design_of(at), workloads=(grown,))
-    assert "does not meet" in headline(at.run())
+    assert "may miss a requirement" in headline(at.run())
     assert "vCPUs and needs 320" in markdown(at.button(key="ways-out").click().run())
 
 

@@ -28,21 +28,17 @@ _COLUMN_WIDTHS = (0.3, 4, 4.2, 3.7)
 
 def show_banner_buttons(advice: Advice) -> None:
     """Offer to show and to apply the plan, unless the table is open or only answers are missing."""
-    plan = plan_of(advice)
-    if decision_list.is_open() or not plan:
+    if decision_list.is_open():
         return
-    if not plan.steps and all(fault.cannot_be_judged for fault in plan.decisions):
-        return
-    count = _count_changes(advice)
-    label = (
-        plural_text("screens.banner.show", count)
-        if plan.steps
-        else ui_text("screens.banner.show.problems")
-    )
-    st.button(label, key="ways-out", on_click=decision_list.open_with_focus)
-    if plan.steps:
+    plan, count = plan_of(advice), _count_changes(advice)
+    if count:
+        label = plural_text("screens.banner.show", count)
+        st.button(label, key="ways-out", on_click=decision_list.open_with_focus)
         label = ui_text("screens.plan.apply-one" if count == 1 else "screens.plan.apply")
         show_offer_button(label, "cure-apply", offer_for_plan(advice, plan), type="primary")
+    elif plan and not all(fault.cannot_be_judged for fault in plan.decisions):
+        label = ui_text("screens.banner.show.problems")
+        st.button(label, key="ways-out", on_click=decision_list.open_with_focus)
 
 
 def show_findings(advice: Advice) -> None:
