@@ -146,7 +146,7 @@ def test_the_signing_dialog_leads_to_the_open_decisions():
 
 def test_apply_all_takes_the_rows_that_are_not_required_although_nothing_is_missed():
     at = decisions(office(ONE_PATH, NO_WITNESS))
-    assert "against our advice" not in text_in(at, "recommendation"), "the rows say that"
+    assert "one NIC" not in text_in(at, "recommendation"), "its row says that"
     told = advice_after_all_changes(at.session_state["advice"])
     assert plain(text_in(at, "result-plan")).count("Not required") == 2
     applied = design_of(take(at, "plan-apply"))
