@@ -186,7 +186,7 @@ def test_a_cure_leaves_the_rest_to_be_proposed():
 def test_a_change_that_only_alters_the_order_is_told():
     at = opened("en", CAMPUS, "overview", unfold=True)
     answer(at, key("en", "host_cores", "site", "A"), "64")
-    assert last_change_lines(at) == [phrase("screens.changes.line.design", "en")]
+    assert last_change_lines(at) == [phrase("screens.changes.line.other", "en")]
     at.session_state["changes"] = True
     assert "order for" in plain(markdown(at.run())).lower()
 
@@ -215,7 +215,7 @@ def test_an_assumed_daily_change_that_decides_is_asked_first():
     field = key("en", "daily_change_percent", "site", design.sites[0].name, "main")
     assert opened("en", design, "follow-up", answers=False).number_input[0].key == field
     at = result(design)
-    assert at.button(key="cure-apply").proto.type == "secondary"
+    assert "Measure first" in markdown(at)
     answer(at, key("en", "daily_change_percent", "site", design.sites[0].name, "cure"), "2")
     assert design_of(at).sites[0].answers["daily_change_percent"] == 2
     assert "974" not in markdown(at)
