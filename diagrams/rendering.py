@@ -7,7 +7,7 @@ import re
 import shutil
 import sys
 import threading
-from contextlib import suppress
+from contextlib import closing, suppress
 from functools import cache
 from tempfile import TemporaryFile
 from typing import Literal
@@ -82,7 +82,7 @@ def _load_fonts_quietly() -> None:
 
 def _render_with_pygraphviz(dot: str, form: str) -> bytes | None:
     try:
-        with pygraphviz.AGraph(string=dot) as graph:
+        with closing(pygraphviz.AGraph(string=dot)) as graph:  # its own __exit__ frees nothing
             drawn: bytes = graph.draw(format=form, prog="dot")
     except (OSError, ValueError, pygraphviz.DotError):
         return None

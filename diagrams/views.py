@@ -41,10 +41,6 @@ class View:
         """Return the first page as DOT text."""
         return as_dot(self.pages(advice, language)[0].canvas())
 
-    def first_page_alternative_text(self, advice: Advice, language: str) -> str:
-        """Return the first page in words, with a line for each thing that it shows."""
-        return self.pages(advice, language)[0].words()
-
 
 def cached_picture_of_advice(advice: Advice, language: str, *, with_plan: bool = True) -> Picture:
     """Return the picture of an advice, headed by its first finding. It is made only once.

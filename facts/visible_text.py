@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from itertools import accumulate
 
 MAX_EXCERPT_LENGTH = 60
 _PLAIN = re.compile(
@@ -86,10 +85,6 @@ def text_width_in_columns(text: str) -> int:
     from wcwidth import width  # its tables take 40 ms to load, which most commands can spare
 
     return width(text, control_codes="ignore")
-
-
-def _leading_pieces_within_width(pieces: list[str], room: int) -> list[str]:
-    return pieces[: sum(total <= room for total in accumulate(map(text_width_in_columns, pieces)))]
 
 
 def _display_form_of_character(before: str, character: str, after: str) -> str:

@@ -17,7 +17,7 @@ from knowledge.estate.capacity.failures import Failure
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.host_counts import HostCount
 from knowledge.search.methods.table import Method
-from knowledge.search.proposals.ranking import requirement_key
+from knowledge.search.proposals.ranking import workload_or_link_key
 from knowledge.search.proposals.variants import Variant
 from knowledge.search.trials import MISSED, worse_than
 
@@ -49,7 +49,7 @@ def rows_missed_by_variant(variant: Variant) -> list[Row]:
 
 def missed_rows_worse_than_other_variant(variant: Variant, other: Variant) -> list[Row]:
     """Return the requirements that a variant misses and in which the other does better."""
-    is_worse = worse_than(briefing_of(other.advice).assessment.rows, requirement_key)
+    is_worse = worse_than(briefing_of(other.advice).assessment.rows, workload_or_link_key)
     return [row for row in rows_missed_by_variant(variant) if is_worse(row)]
 
 

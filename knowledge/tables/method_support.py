@@ -11,7 +11,7 @@ from facts.kinds.copy_kinds import copy_kinds_by_id
 from facts.products import Trait, has_trait
 from facts.question_bank import UNKNOWN, Value
 from facts.releases import is_release, release_sort_key
-from knowledge.decisions import VENDOR_COPIES
+from knowledge.decisions import SITE_RECOVERY, VENDOR_COPIES
 from knowledge.guidance import guidance
 from knowledge.rules import FromRecord, ReleaseBefore, applies_to
 from knowledge.tables.cluster_software import (
@@ -35,7 +35,6 @@ NO_STATEMENT = "no-statement"
 SINGLE_SERVERS = "single-servers"
 UNREPLICATED = "unreplicated-volumes"
 STATELESS = "stateless"
-_AZURE = "azure-site-recovery"
 _FIELDS = ("product_release", "guest_system", "host_release", "host_edition", "sql_edition")
 _NOT_WINDOWS = ("linux", "other")
 _KINDS = "guest-storage-kinds-by-release"
@@ -272,7 +271,9 @@ def _support_for_backup(facts: Facts) -> Support:
 
 def _support_for_azure_site_recovery(facts: Facts) -> Support:
     alone = {**facts, "deployment": "standalone"}
-    tested = _support_for_whole_vm_method(_AZURE, ("site-recovery", "replica-statement"), alone)
+    tested = _support_for_whole_vm_method(
+        SITE_RECOVERY, ("site-recovery", "replica-statement"), alone
+    )
     in_groups = has_trait(facts["product"], Trait.AVAILABILITY_GROUPS)
     return _add_conditions_if_supported(tested, SINGLE_SERVERS) if in_groups else tested
 
@@ -478,7 +479,7 @@ _METHODS: Mapping[str, Callable[[Facts], Support]] = {
         if kind.support_rows
     },
     **{method: partial(_support_for_vendor_replication, method) for method in VENDOR_COPIES},
-    _AZURE: _support_for_azure_site_recovery,
+    SITE_RECOVERY: _support_for_azure_site_recovery,
     "backup-restore": _support_for_backup,
     "guest-cluster": _support_for_guest_cluster,
     "log-shipping": partial(

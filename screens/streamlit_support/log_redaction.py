@@ -22,7 +22,8 @@ _default_factory = logging.getLogRecordFactory()
 def install_log_redaction() -> None:
     """Redact every log of this process, and the exceptions that Python would print itself."""
     logging.setLogRecordFactory(_make_redacted_log_record)
-    # with rich installed Streamlit would print exceptions itself, with their messages
+    # With rich installed, Streamlit would print exceptions itself, with their messages. The option
+    # is hidden, but needs no fallback: ``config.set_option`` only warns of one that has gone.
     config.set_option("logger.enableRich", False)
     threading.excepthook = lambda failed: _log_uncaught_exception(
         "A thread has failed", failed.exc_type, failed.exc_value, failed.exc_traceback

@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import xml.etree.ElementTree as ElementTree
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -25,6 +26,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.designs.drawn_designs import AS_OF, SVG, designs, protected_design
 from tests.support.long_proofs import examples
+from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.random_designs import random_design
 
 ROOT = Path(__file__).parents[2]
@@ -62,7 +64,7 @@ def test_bytes_do_not_depend_on_the_order(design: Design) -> None:
     one, other = advise(design, AS_OF), advise(turned, AS_OF)
     for language in LANGUAGES:
         for view in VIEWS.values():
-            for told in (view.first_page_as_dot, view.first_page_alternative_text):
+            for told in (view.first_page_as_dot, partial(first_page_alternative_text, view=view)):
                 # sites are numbered by their position
                 texts = (re.sub(r"(HV|DR)\d-", r"\1-", told(it, language)) for it in (one, other))
                 assert next(texts) == next(texts)
@@ -91,7 +93,7 @@ def told_of_all() -> str:
     return "\n".join(
         part(advice, "ja")
         for view in VIEWS.values()
-        for part in (view.first_page_as_dot, view.first_page_alternative_text)
+        for part in (view.first_page_as_dot, partial(first_page_alternative_text, view=view))
     )
 
 

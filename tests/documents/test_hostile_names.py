@@ -42,6 +42,7 @@ from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS
+from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.screens.screen_driver import markdown, opened
 
 pytestmark = pytest.mark.sweep
@@ -267,8 +268,8 @@ def local(name: str) -> str:
 @pytest.mark.parametrize("start", BATCHES)
 def test_the_physical_drawing_says_every_name(start: int, language: str) -> None:
     hostile, harmless = both(start)
-    told = VIEWS["physical"].first_page_alternative_text(hostile, language)
-    twin = VIEWS["physical"].first_page_alternative_text(harmless, language)
+    told = first_page_alternative_text(hostile, language)
+    twin = first_page_alternative_text(harmless, language)
     assert told.count("\n") == twin.count("\n")
     assert not HARMFUL.search(told.replace("\n", ""))
     for name in names_of(hostile):

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from diagrams.views import VIEWS, cached_picture_of_advice
+from diagrams.views import cached_picture_of_advice
 from documents.handover.parameters.sheet import parameter_sheet_xlsx
 from documents.report import report
 from documents.schemas.assessment_json import assessment_json
@@ -16,6 +16,7 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import option_label
 from tests.support.designs.sized_designs import sized_design
 from tests.support.long_proofs import thinned
+from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.outputs.rationale import chapter
 from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design, unknown_at, unknown_places
@@ -37,7 +38,7 @@ def test_the_closest_option_is_named_everywhere():
     closest = f"{option_label('host_layer', 'restart-and-live-migration', 'en')} (closest option)"
     assert "No option meets every requirement" in chapter(report(advice, "en"), "VMs are protected")
     assert closest in sheet_rows(advice, "WEB")
-    drawn = VIEWS["physical"].first_page_alternative_text(advice, "en")
+    drawn = first_page_alternative_text(advice, "en")
     assert re.search("^WEB: .*; restarts on another host", drawn, re.MULTILINE)
 
 

@@ -23,6 +23,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.reasoning.advisor import advise
 from tests.support.finished_designs import finished
 from tests.support.long_proofs import thinned
+from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.outputs.rationale import chapter
 from tests.support.outputs.workbook_cells import cells_of
 from tests.support.random_designs import random_design
@@ -84,9 +85,7 @@ def test_guest_witness_is_in_every_output(workload):
         assert re.search("witness(:| is) a share in a new VM", str(output))
     (band,) = model(advice).bands.values()
     assert len(band.members) == 2
-    assert f"Witness VM (for {band.names})" in VIEWS["physical"].first_page_alternative_text(
-        advice, "en"
-    )
+    assert f"Witness VM (for {band.names})" in first_page_alternative_text(advice, "en")
 
 
 def test_controllers_of_different_workloads_are_kept_apart():
@@ -111,9 +110,7 @@ def test_storage_replica_is_named_counted_and_has_a_step():
     drawing = VIEWS["replication"].first_page_as_dot(advice, "en")
     assert "Storage Replica" in drawing
     assert "10 VMs, off" in drawing
-    assert "to Annex by Storage Replica" in VIEWS["physical"].first_page_alternative_text(
-        advice, "en"
-    )
+    assert "to Annex by Storage Replica" in first_page_alternative_text(advice, "en")
     cluster = site_values(advice)
     assert "Set up Storage Replica" in str([*installation_steps(cluster.context, cluster.site)])
 

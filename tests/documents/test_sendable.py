@@ -14,9 +14,9 @@ from knowledge.briefing.failures.single_points import PARTS, single_points_of_fa
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.catalogue import LANGUAGES, wording_catalogue
-from knowledge.text.estate.verdict import design_status_text
 from tests.support.finished_designs import finished
 from tests.support.outputs.design_chapters import comparisons, protection, settings
+from tests.support.outputs.plain_texts import design_status_text
 from tests.support.outputs.rationale import chapter, order, rows
 from tests.support.random_systems import AS_OF, random_advice
 

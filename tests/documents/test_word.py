@@ -14,7 +14,6 @@ from docx.shared import Cm
 from PIL import Image
 
 import advise as command_line
-from diagrams.views import VIEWS
 from documents.chapters.figures import dot_texts_by_drawing_name
 from documents.handover.word import layout
 from documents.handover.word.document import Picture, WordDocument
@@ -33,6 +32,7 @@ from documents.writing.markdown import (
 from documents.writing.plain_text import parse_markdown_blocks, strip_markdown_formatting
 from tests.support.example_advice import advised
 from tests.support.inputs.hostile_texts import HOSTILE_TEXTS
+from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.paths import ROOT
 
 COVER = "Cover of the customer"
@@ -159,9 +159,7 @@ def test_the_picture_is_in_the_summary_with_its_full_alternative_text(language):
     first, second = [n for n, line in enumerate(lines) if line.style.name == "Heading 1"][:2]
     picture = next(n for n, line in enumerate(lines) if line._p.xpath(".//w:drawing"))
     assert first < picture < second
-    expected = VIEWS["physical"].first_page_alternative_text(
-        advised("reference-design-2022"), language
-    )
+    expected = first_page_alternative_text(advised("reference-design-2022"), language)
     assert made.inline_shapes[0]._inline.docPr.get("descr") == expected
     assert all("\n" in shape._inline.docPr.get("descr") for shape in made.inline_shapes)
     assert lines[picture + 1].text.startswith("図 1-1") == (language == "ja")

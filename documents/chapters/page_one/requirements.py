@@ -23,7 +23,7 @@ from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.outcomes.recoveries import Cell
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of
-from knowledge.briefing.plan.result import recoveries_before_and_after
+from knowledge.briefing.plan.result import CellAfterPlan, recoveries_before_and_after
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.model import TIMES, Measure, Row
 from knowledge.guidance import guidance
@@ -92,19 +92,18 @@ def recovery_per_failure_table(context: Context) -> Iterator[str]:
 
 
 def _target_now_and_after_cells(
-    context: Context, plan: Plan, now: Cell, after: Cell | None
+    context: Context, plan: Plan, now: Cell, after: CellAfterPlan
 ) -> list[str]:
     language = context.language
     today = whole_recovery_entry(now, context.blueprint, language)
-    later = whole_recovery_entry(after, briefing_of(plan.after).blueprint, language)
+    later = whole_recovery_entry(after.cell, briefing_of(plan.after).blueprint, language)
     target = targets_text(now, language)
-    if after and (after.outage.limit, after.loss.limit) != (now.outage.limit, now.loss.limit):
-        limit = context.text("plan.new-target", what=targets_text(after, language))
+    if after.cell and after.has_new_target:
+        limit = context.text("plan.new-target", what=targets_text(after.cell, language))
         later = replace(later, limit=limit)
     elif later == today:
         later = replace(later, text=context.text("plan.same"))
-    if later.standing is Standing.MET_IF:  # the opening names the conditions
-        later = replace(later, standing=Standing.MET)
+    later = replace(later, standing=after.standing)
     return [target, value_and_limit_cell(context, today), value_and_limit_cell(context, later)]
 
 

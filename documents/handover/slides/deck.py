@@ -138,8 +138,9 @@ def _empty_widescreen_deck_and_layout() -> tuple[Deck, SlideLayout]:
         for frame in page.element.xpath(".//p:sp/p:spPr/a:xfrm"):
             frame.x, frame.cx = Emu(round(frame.x * stretch)), Emu(round(frame.cx * stretch))
     unwanted = (RELATIONSHIP_TYPE.THUMBNAIL, RELATIONSHIP_TYPE.PRINTER_SETTINGS)
-    for owner in (deck.part, deck.part.package):
-        for name, relation in list(owner._rels.items()):  # no public way to list them
+    package = deck.part.package  # unlike a part, it has no public ``rels``
+    for owner, relations in ((deck.part, deck.part.rels), (package, package._rels)):
+        for name, relation in list(relations.items()):
             if relation.reltype in unwanted:
                 owner.drop_rel(name)
     return deck, deck.slide_layouts[_TITLE_ONLY]

@@ -183,12 +183,3 @@ def missed_rows_grouped_by_cure(assessment: Assessment) -> Iterator[tuple[Row, .
     missed = [row for row in assessment.rows if row.status in MISSED]
     for group in _ranked_row_groups(missed, assessment.blueprint):
         yield from split_by_similar_workloads(group, assessment.blueprint)
-
-
-def gravity_by_missed_row(assessment: Assessment) -> dict[Row, tuple[object, ...]]:
-    """Return the key by which each missed row is ranked. Equally grave rows have the same key."""
-    missed = (row for row in assessment.rows if row.status in MISSED)
-    keys: dict[Row, tuple[object, ...]] = {}
-    for group in group_rows_differing_only_in_workload(missed):
-        keys |= dict.fromkeys(group, _miss_sort_key(group, assessment.blueprint))
-    return keys

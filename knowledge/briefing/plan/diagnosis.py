@@ -12,7 +12,8 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.plan.net_fix import AZURE, NetFix
+from knowledge.briefing.plan.net_fix import NetFix
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -271,6 +272,6 @@ def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:
     )
     if (row.event, row.measure, row.required) == (Event.SITE, Measure.RPO, 0) and not is_near:
         yield Barrier.DISTANCE
-    is_in_azure = chosen_method(workload, Event.SITE) == AZURE
+    is_in_azure = chosen_method(workload, Event.SITE) == SITE_RECOVERY
     if is_failover and workload.product == "sql-server" and is_in_azure:
         yield Barrier.SQL_IN_AZURE

@@ -17,6 +17,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.changes.workloads import records_against_upgrade_in_place
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.load import gives_link_barely_enough_speed
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
@@ -39,10 +40,9 @@ from knowledge.search.methods.designs import (
     is_guest_level_method,
 )
 
-AZURE = "azure-site-recovery"
 _TWO_LAYERS, _GUEST_CLUSTER = "combined-clustering", "guest-cluster"
 _EVENT_OF_WISH = {"wishes.guest_layer": Event.HOST, "wishes.second_copy": Event.SITE}
-_METHOD_OF_SITE_ANSWER = {"offsite.azure": AZURE, "offsite.backup": BACKUP_RESTORE}
+_METHOD_OF_SITE_ANSWER = {"offsite.azure": SITE_RECOVERY, "offsite.backup": BACKUP_RESTORE}
 _EITHER = (Event.HOST, Event.SITE)
 _EVENTS_OF_METHOD_ANSWER = {
     "deployment": _EITHER,

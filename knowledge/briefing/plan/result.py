@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
@@ -14,6 +14,7 @@ from knowledge.briefing.choices.needed_steps import (
 from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.outcomes.table import Section, Table, TableRow, rows_grouped_by_result
 from knowledge.briefing.plan.model import Plan
+from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.conditions import Condition
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.blueprint.model import AnswerKey
@@ -64,14 +65,32 @@ def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:
     return bool(left) and left <= accepted and all(row.status.is_known for row in rows)
 
 
-def recoveries_before_and_after(advice: Advice, plan: Plan) -> tuple[Table, list[Cell | None]]:
+@dataclass(frozen=True, slots=True)
+class CellAfterPlan:
+    """A recovery after the plan. ``cell`` is None where the plan leaves no such recovery."""
+
+    cell: Cell | None
+    standing: Standing
+    """Never "met if", because the opening names the conditions of the plan once for all rows."""
+    has_new_target: bool
+
+
+def recoveries_before_and_after(advice: Advice, plan: Plan) -> tuple[Table, list[CellAfterPlan]]:
     """Return today's table, divided where the plan makes a difference, and the later cells."""
     table, sections, cells = briefing_of(advice).recovery_table, [], []
     for section in table.sections:
         pairs = [*_rows_with_later_cells(advice, plan, section)]
         sections.append(replace(section, rows=tuple(row for row, _ in pairs)))
-        cells += [cell for _, cell in pairs]
+        cells += [_cell_after_plan(row.cell, later) for row, later in pairs]
     return replace(table, sections=tuple(sections)), cells
+
+
+def _cell_after_plan(today: Cell, later: Cell | None) -> CellAfterPlan:
+    if later is None:
+        return CellAfterPlan(None, Standing.NOT_REQUIRED, has_new_target=False)
+    was, now = ((cell.outage.limit, cell.loss.limit) for cell in (today, later))
+    standing = Standing.MET if later.standing is Standing.MET_IF else later.standing
+    return CellAfterPlan(later, standing, has_new_target=was != now)
 
 
 def _rows_with_later_cells(

@@ -15,7 +15,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.assessment.failures.timing import longest_lag_of_copy
 from knowledge.estate.assessment.model import Measure, Row, Status
 from knowledge.estate.blueprint.model import Event
-from knowledge.search.proposals.ranking import requirement_key
+from knowledge.search.proposals.ranking import workload_or_link_key
 from knowledge.search.trials import MISSED, worse_than
 from knowledge.terms import Verdict
 from knowledge.verdicts import VERDICTS
@@ -47,7 +47,7 @@ def worst_miss_of_method(
 
     def key(row: Row) -> tuple[str, ...]:
         whole = replace(row, workload=name) if row.workload in part_names else row
-        return (*requirement_key(whole), row.reason if row.event is Event.NORMAL else "")
+        return (*workload_or_link_key(whole), row.reason if row.event is Event.NORMAL else "")
 
     is_worse = worse_than(before.rows, key)
     misses = (

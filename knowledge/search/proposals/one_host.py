@@ -31,7 +31,7 @@ from knowledge.search.proposals.open_points import (
     proposed_answers_for,
     with_proposed_answers,
 )
-from knowledge.search.proposals.ranking import count_shortfalls, requirement_key
+from knowledge.search.proposals.ranking import count_shortfalls, workload_or_link_key
 from knowledge.search.trials import worse_than
 
 REPLACEMENT_HOST = "replacement-host"
@@ -132,7 +132,7 @@ def _keeps_copies_and_results(before: Advice, after: Advice) -> bool:
     )
     return (
         had == have
-        and not any(map(worse_than(was.rows, requirement_key), now.rows))
+        and not any(map(worse_than(was.rows, workload_or_link_key), now.rows))
         and count_shortfalls(after) <= count_shortfalls(before)
     )
 

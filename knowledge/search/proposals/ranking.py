@@ -250,7 +250,7 @@ def reason_for_ranking_first(first: Measures, second: Measures) -> Standing | No
     return None
 
 
-def requirement_key(row: Row) -> tuple[str, str, str]:
+def workload_or_link_key(row: Row) -> tuple[str, str, str]:
     """Return a key that identifies a requirement even in variants with different clusters."""
     return row.workload or row.link, row.event, row.measure
 
@@ -324,7 +324,7 @@ def _count_misses_and_refusals(part: Part) -> int:
     """Count the requirements that are not met, and the things that the rules refuse."""
     manual = workloads_needing_operator_after_host_failure(part.advice)
     missed = {
-        requirement_key(row)
+        workload_or_link_key(row)
         for row in part.rows
         if (row.status is Status.NOT_MET and not row.is_refusal)
         # an unknown answer must not hide the misses of the design with less protection
@@ -350,7 +350,7 @@ def _count_misses_and_refusals(part: Part) -> int:
 
 
 def _count_requirements_at_risk(part: Part) -> int:
-    return len({requirement_key(row) for row in part.rows if row.status is Status.AT_RISK})
+    return len({workload_or_link_key(row) for row in part.rows if row.status is Status.AT_RISK})
 
 
 def _workloads_without_automatic_restart(part: Part) -> list[Workload]:

@@ -20,7 +20,7 @@ from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.proposals.answers.protection import preferred_copy_kinds
 from knowledge.search.proposals.answers.site_loss import TARGET
 from knowledge.search.proposals.offers import DAY_HOURS, unstated_backup_figures_needed
-from knowledge.search.proposals.ranking import count_shortfalls, requirement_key
+from knowledge.search.proposals.ranking import count_shortfalls, workload_or_link_key
 from knowledge.search.trials import advice_after, worse_than
 
 MAX_TRIALS = 3
@@ -70,7 +70,7 @@ def restores_suffice(offer: Advice, best: Advice, names: Collection[str]) -> boo
     assessment = assessment_of(offer)
     copies = (assessment.blueprint.workloads[name].offsite for name in names)
     disasters = (row for row in assessment.rows if row.event is Event.SITE)
-    is_worse = worse_than(assessment_of(best).rows, requirement_key)
+    is_worse = worse_than(assessment_of(best).rows, workload_or_link_key)
     return (
         all(copy and copy.is_backup for copy in copies)
         and all(row.status is Status.MET for row in disasters if row.workload in names)

@@ -98,13 +98,6 @@ def refused_wish_sentences(
     ]
 
 
-def design_status_text(briefing: Briefing, language: str) -> str:
-    """Return the standing of a design with its conditions or its first miss, without sources."""
-    return join_sentences(
-        (part.text for part in design_status_sentences(briefing, language)), language
-    )
-
-
 def _append_source_title(part: SourcedText, language: str) -> str:
     source = primary_text(part.record) if part.record else None
     if source is None:

@@ -15,7 +15,6 @@ from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.text.estate.order import item_description
 from knowledge.text.estate.planned_changes import from_to_text
-from knowledge.text.estate.verdict import design_status_text
 from knowledge.text.search.customer_decisions import choice_instruction, customer_decision_texts
 from knowledge.text.search.refusals import worded_refusals
 from knowledge.text.search.ways_out import ways_out_text
@@ -28,6 +27,7 @@ from tests.support.jobs.cures import (
 )
 from tests.support.jobs.plans import after_plan
 from tests.support.outputs import rationale
+from tests.support.outputs.plain_texts import design_status_text
 from tests.support.outputs.rationale import chapter
 from tests.support.screens.screen_driver import plain
 

@@ -167,7 +167,8 @@ def test_scenario_covers_what_it_says(scenario: Scenario) -> None:
         for wanted in scenario.expect.get(part, ()):
             cited.update(*(note.records for note in _noted(advice, part, wanted)))
     assert scenario.covers
-    assert set(scenario.covers) <= cited
+    uncited = sorted(set(scenario.covers) - cited)
+    assert not uncited, f"nothing under `expect` rests on {uncited}; try `decisions` or `findings`"
 
 
 def test_names_are_sentences_and_unique() -> None:

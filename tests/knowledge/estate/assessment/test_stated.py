@@ -10,8 +10,8 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.estate.planning.set_aside import ignored_answers_of_advice
-from knowledge.text.estate.verdict import design_status_text
 from tests.support.designs.stated_designs import advice_on
+from tests.support.outputs.plain_texts import design_status_text
 
 CONTROLLER = (
     "- {name: DC, site: A, product: ad-domain-controller, processors: 2, memory: 4, disk_gb: 80,"
