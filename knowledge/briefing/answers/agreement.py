@@ -1,4 +1,8 @@
-"""Whether the design follows our advice on a decision. That changes no status."""
+"""Whether the design follows our advice on a decision. That changes no status.
+
+A choice that differs from our advice is not always against it. We do not object to a second spare
+host, and a customer who followed advice that has changed since has not overruled us.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Takes a choice: changes the design, and records what was chosen."""
+"""Takes a choice: changes the design, and records what was chosen.
+
+Once a fix is in the design, its miss is gone, and so is the decision. The record therefore keeps
+each changed answer beside the one that it replaced, such as 192 GB and 128, and the proposals that
+moved with it. That lets the rationale tell the choice, and the user take it back.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The options of a decision that was made: those of the design with its choice withdrawn."""
+"""The options of a decision that was made: those of the design with its choice withdrawn.
+
+After "more memory" is taken, the design has no shortage and so offers no fixes. To let the user
+change to "more hosts", the choice is withdrawn in a trial, and the decision that comes back gives
+the options. Each of them first undoes the earlier choice.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Reuses a result when choices are kept or texts are typed, since neither changes a figure."""
+"""Reuses a result when choices are kept or texts are typed, since neither changes a figure.
+
+A search can take many seconds, and a remark or a click on "Keep" should not repeat it. The new
+advice inherits the results of the old one, except those that the change may have spoilt: accepting
+a miss changes the plan. Where that is in doubt, the functions return None, and the caller searches
+anew.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The risks that page one names although nothing can be chosen about them."""
+"""The risks that page one names although nothing can be chosen about them.
+
+A risk with options is told by its decision, and most others can wait for the chapter on risks. A
+few are too grave for that, such as the only array of a site, or Oracle licences for all hosts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Finds the new id of each reply after sites or workloads were renamed; ids depend on names."""
+"""Finds the new id of each reply after sites or workloads were renamed; ids depend on names.
+
+An id is a checksum of facts that include names, so renaming "Main" to "Tokyo" would detach what the
+customer has decided there. The decisions of both designs are paired by topic and facts, with the
+old names translated.
+"""
 
 from __future__ import annotations
 

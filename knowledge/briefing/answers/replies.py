@@ -1,4 +1,10 @@
-"""The architect's stored replies, each matched with the decision or the method that it is about."""
+"""The architect's stored replies, each matched with the decision or the method that it is about.
+
+A *reply* is the record of a choice, a remark, or both. Decisions are found anew in every advice, so
+a reply can meet three cases. Its decision is there, and is made or open again. Its decision has
+gone because of the choice, as a shortage does with more memory, and is rebuilt from the record. Or
+the design has changed otherwise, and the reply is unmatched, but stays in the file.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the decision that a missed requirement belongs to."""
+"""Finds the decision that a missed requirement belongs to.
+
+Screens and JSON show single rows, while fixes belong to causes. The missed RTO of a system that
+finds no room has to lead to the decision on its site's memory, and not to a fix of its own.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The lower requirements that the design meets as it stands."""
+"""The lower requirements that the design meets as it stands.
+
+A customer may prefer a looser target to a purchase: an RTO of 6 minutes instead of 5, where the
+restart takes up to 6. Where a recovery site lacks room, the concession is to recover fewer systems.
+Those with the longest RTO go first, then the largest, and none that another needs.
+"""
 
 from __future__ import annotations
 

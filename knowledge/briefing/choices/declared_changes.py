@@ -1,4 +1,8 @@
-"""Turns the answers in the table of choices into changes of particular sites and workloads."""
+"""Turns the answers in the table of choices into changes of particular sites and workloads.
+
+``choices.yaml`` knows no design: it says only ``host_release: latest``. This module finds the sites
+to which that goes and the release that it means, and omits what they already have.
+"""
 
 from __future__ import annotations
 

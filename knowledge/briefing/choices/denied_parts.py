@@ -1,4 +1,8 @@
-"""The answers that take a part out of the design when the customer denies its condition."""
+"""The answers that take a part out of the design when the customer denies its condition.
+
+Otherwise the design would go on drawing and ordering what the customer has said cannot be had. For
+example, without a third location the arbiter of two arrays moves to the first building.
+"""
 
 from __future__ import annotations
 

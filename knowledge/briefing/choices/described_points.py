@@ -1,4 +1,9 @@
-"""The trades on weak points of an existing site: single points of failure, and ageing hosts."""
+"""The trades on weak points of an existing site: single points of failure, and ageing hosts.
+
+These become the rows of the plan that are "not required". Only what the user has specified counts:
+``switches: 1`` at an existing site gets such a row, and an unanswered question does not, since we
+would recommend a purchase against a fault that may not exist.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Puts the fixes of one decision in the order in which a consultant would offer them."""
+"""Puts the fixes of one decision in the order in which a consultant would offer them.
+
+Several fixes usually work, and the cheapest is often bad advice: relaxing the RTO costs nothing. So
+``_Rank`` lists what counts against a fix, and cost decides only between equals. For example, more
+memory comes before recovering fewer systems, and before growing from 3 hosts to 8.
+"""
 
 from __future__ import annotations
 

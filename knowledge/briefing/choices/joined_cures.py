@@ -1,4 +1,9 @@
-"""Joins the cures of the rows of one decision into the steps of one fix."""
+"""Joins the cures of the rows of one decision into the steps of one fix.
+
+A cure is found for one group of like systems, but a cause may hit unlike ones. So the first cure is
+applied, and the next is searched for the rows that it leaves missed. If both raise the same link,
+to 50 and to 100 Mbps, the fix names only 100.
+"""
 
 from __future__ import annotations
 

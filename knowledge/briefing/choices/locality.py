@@ -1,4 +1,10 @@
-"""Proposes a design after a choice, changing no more of the architecture than the choice needs."""
+"""Proposes a design after a choice, changing no more of the architecture than the choice needs.
+
+Every choice is followed by a new proposal, which could come out differently anywhere: a backup for
+one site might tip another from an array to S2D. The customer has not asked for that. So what the
+choice is not about is held, and freed only if holding it misses more requirements. Withdrawing a
+choice brings back the proposals that it replaced.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The choices of each kind of customer decision. One of them is the design as it stands."""
+"""The choices of each kind of customer decision. One of them is the design as it stands.
+
+The ids are stored in users' files and passed to ``choose``, so they have to stay. A miss offers,
+for example, ``cure``, ``concede`` and ``accept``; a condition ``confirm``, ``deny`` and ``assume``.
+"""
 
 from __future__ import annotations
 

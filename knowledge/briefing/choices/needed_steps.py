@@ -1,4 +1,9 @@
-"""Takes fixes out of the order of the plan, and finds the earlier steps that one of them needs."""
+"""Takes fixes out of the order of the plan, and finds the earlier steps that one of them needs.
+
+A fix was tried after the steps before it, but the user may take it first. A replica may then lack
+the memory that step 1 adds at the recovery site, so that step comes along, and no other. To compare
+such designs, a *problem* is a miss or an obstacle under a key that outlasts a fix.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The design that a choice leads to, and how its result differs from the present one."""
+"""The design that a choice leads to, and how its result differs from the present one.
+
+No effect is declared in a table, where it could contradict the assessment. The choice is applied
+and the two results are compared: a fourth host shows as one more server, its licences, and any
+change in the status, the recoveries and the risks.
+"""
 
 from __future__ import annotations
 

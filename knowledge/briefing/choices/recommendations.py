@@ -1,4 +1,9 @@
-"""What we recommend on a trade. It follows from the estate, never from the option that is built."""
+"""What we recommend on a trade. It follows from the estate, never from the option that is built.
+
+Otherwise our advice would turn whenever the customer chose the other option. ``choices.yaml`` has
+one recommendation and its exceptions, and this module tells which applies: two paths, for example,
+except at a tiny site that can wait for a new switch.
+"""
 
 from __future__ import annotations
 

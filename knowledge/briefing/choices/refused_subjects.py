@@ -1,4 +1,8 @@
-"""What is refused to each site and workload. Those with equal refusals share a decision."""
+"""What is refused to each site and workload. Those with equal refusals share a decision.
+
+Three Exchange servers that all ask for Hyper-V Replica are one question to the customer. A workload
+that is refused only because its site gets no cluster is none: the site's fix settles it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Completes a fix that changes a release, so that it leaves none that ends or does not fit."""
+"""Completes a fix that changes a release, so that it leaves none that ends or does not fit.
+
+An upgrade seldom comes alone. Hosts that move to 2025 take along those that keep their replicas,
+which could otherwise no longer start them. An old guest leaves its hosts alone: it gets their
+release or, if that is ending, the newest that they, its replica hosts and its product support.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Builds a trade from its entry in the table: its options, and the one that we recommend."""
+"""Builds a trade from its entry in the table: its options, and the one that we recommend.
+
+The table has the answers that suit any design; the rest depends on the site. "Two paths" may need a
+second switch, MPIO and more ports, and "add a witness" a disk at one site and Azure at another. A
+trade is split where its subjects get different advice, such as test and production systems.
+"""
 
 from __future__ import annotations
 

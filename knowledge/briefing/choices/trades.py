@@ -1,4 +1,10 @@
-"""The decisions that trade cost against risk. Finding them takes no search."""
+"""The decisions that trade cost against risk. Finding them takes no search.
+
+A design can meet every requirement and still leave the customer a question, such as whether to keep
+the backup only at its own site. This module finds where such a question arises, and
+``trade_options`` builds its options. The ``facts`` of a trade make its id, so some are still
+grouped as earlier releases did.
+"""
 
 from __future__ import annotations
 

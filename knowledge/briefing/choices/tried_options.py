@@ -1,4 +1,9 @@
-"""Checks the options of a trade against the requirements, by trying them."""
+"""Checks the options of a trade against the requirements, by trying them.
+
+The table of choices knows the usual advice, but not this design's targets. If the usual option
+misses a requirement that another meets, the recommendation moves. Likewise, two S2D hosts are
+offered in place of three only if a trial shows that they cost less and miss nothing more.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The ways out of a refusal or a miss. Each is offered only if a trial shows that it works."""
+"""The ways out of a refusal or a miss. Each is offered only if a trial shows that it works.
+
+A refusal has no figure to raise, and removing one obstacle may uncover the next. So a way begins
+with one change, and each trial adds what is still missing: a newer guest OS may need a newer host
+release. A way that does not work after three trials is dropped.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Follows the records of accepted misses through a search: each holds, or is open again."""
+"""Follows the records of accepted misses through a search: each holds, or is open again.
+
+An accepted miss must not be fixed again, but its cause may show only after some steps, or may have
+grown since. So each record is compared with the design before every step. Say that the customer has
+accepted too little memory at Colo: the search leaves that alone. If a further VM is hit, the open
+decision on that memory takes over the id and the remark of the record.
+"""
 
 from __future__ import annotations
 

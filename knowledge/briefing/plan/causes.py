@@ -1,4 +1,10 @@
-"""Groups the refusals and misses of a design by their causes. That takes no search."""
+"""Groups the refusals and misses of a design by their causes. That takes no search.
+
+One fault fails many requirements, and the reader wants one change for it. In the health check,
+seven systems find no room when a host at Depot fails; all are one cause, the memory of that site.
+What blocks a cluster or a VM comes first, then shortages, then methods, because a method can be
+judged only where there is room for it.
+"""
 
 from __future__ import annotations
 

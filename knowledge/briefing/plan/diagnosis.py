@@ -1,4 +1,9 @@
-"""What shows the cause of a fault, and why a target is out of reach."""
+"""What shows the cause of a fault, and why a target is out of reach.
+
+A row of the plan has room for one or two sentences, so it tells the cause and not all that follows
+from it: "Depot has 224 GB of memory and needs 272", and not the seven systems that stay down. A
+relaxed target also needs its reason, the ``Barrier``: an RPO of 0 needs sites within 5 ms.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The last rows of the plan: changes that no requirement needs, each against a weak point."""
+"""The last rows of the plan: changes that no requirement needs, each against a weak point.
+
+A single path to the storage may miss no requirement, but a health check has to offer a second one.
+Such a row changes no status. Each is tried after all rows before it, so that "Apply all" gives the
+design that was shown.
+"""
 
 from __future__ import annotations
 

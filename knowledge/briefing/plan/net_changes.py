@@ -1,4 +1,9 @@
-"""Gives each part one final figure, and drops the purchases that later steps make needless."""
+"""Gives each part one final figure, and drops the purchases that later steps make needless.
+
+The search takes one cause at a time, so it may raise the memory to 192 GB and, once a later step
+has added a VM, to 256. The customer buys once: the first step then names 256. Likewise a size is
+lowered if a later step has removed the load for which it was chosen.
+"""
 
 from __future__ import annotations
 

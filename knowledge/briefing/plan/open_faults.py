@@ -1,4 +1,10 @@
-"""Gives each miss and refusal of the design as it stands to one decision of the plan."""
+"""Gives each miss and refusal of the design as it stands to one decision of the plan.
+
+The search meets a cause in the design after the earlier steps, but the reader sees the rows of
+today, and each must point to one decision. So a step takes today's rows of its cause, and all
+others that its fix removes. If more memory also lets a system meet its RTO, that miss belongs to
+the memory, and no later step lists it again.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Makes the plan of a design from its steps, and leaves out what the customer has accepted."""
+"""Makes the plan of a design from its steps, and leaves out what the customer has accepted.
+
+``steps`` finds the fixes, ``net_changes`` shortens them, and this module replays them on the
+design, so that each has its true before and after. The first search ignores accepted misses, and a
+second one reuses its fixes. Accepting a slow link therefore keeps the fix for the memory, and a
+file that is opened later gets the same plan as the session that saved it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The result after the plan, beside that of today."""
+"""The result after the plan, beside that of today.
+
+Page one shows each recovery "now" and "after the changes". Systems that share a row today may part:
+if only one of two gets a replica, their row is divided.
+"""
 
 from __future__ import annotations
 

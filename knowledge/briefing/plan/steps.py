@@ -1,4 +1,10 @@
-"""Finds the steps of the plan: take the first recommended fix, assess again, and repeat."""
+"""Finds the steps of the plan: take the first recommended fix, assess again, and repeat.
+
+Fixes that are found side by side do not add up: a new replica needs bandwidth that the link did not
+lack before. So each cause is searched in the design after the earlier steps. A relaxed target waits
+until the other fixes are taken, since one of them may reach it after all. What the ``budget`` does
+not cover is listed as postponed.
+"""
 
 from __future__ import annotations
 
