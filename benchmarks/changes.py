@@ -82,7 +82,8 @@ def measured(design: Design) -> Iterator[Figure]:
             yield Figure(f"{what}, to the result", shown, " ms", listed=machines <= _ORDINARY)
             if machines <= _ORDINARY:
                 ratio = f"{what}, to the result ÷ a click on a bare page"
-                yield Figure(ratio, shown / plain, " times", target_ratio, listed=True)
+                has_target = target_ratio is not None
+                yield Figure(ratio, shown / plain, " times", target_ratio, listed=has_target)
             yield Figure(f"{what}, the slowest round", max(rounds)[0], " ms")
             yield Figure(f"{what}, to the complete page", complete, " ms")
             yield Figure(f"{what}, the same click on a bare page", plain, " ms")

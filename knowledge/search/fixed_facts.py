@@ -1,6 +1,9 @@
 """The facts that no purchase or setting changes, and which of them a changed design presumes.
 
 The question bank marks them ``fixed``: how far apart two places are, and what an application is.
+
+A fix that contradicts a specified fact is dropped. One that presumes an unspecified fact is never
+recommended, and taking it makes that fact a condition.
 """
 
 from __future__ import annotations

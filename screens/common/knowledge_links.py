@@ -1,6 +1,8 @@
 """Links into the Knowledge view, for the Markdown of any screen.
 
 The page's script follows them without loading the page again, so the open design stays.
+
+The address of a record is ``?screen=knowledge/records/ID``.
 """
 
 from __future__ import annotations

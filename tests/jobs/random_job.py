@@ -5,6 +5,18 @@
 Most steps use any control that the page shows. Renaming, choosing, choosing back, applying the
 plan, signing, pricing and reopening take several clicks in a row, so the job also goes for them on
 purpose.
+
+The job undoes what makes a design large. Every step has to end without an internal error, in a
+design that saves and opens whole. Besides:
+
+- Looking, changing the language, saving and opening change nothing.
+- Renaming keeps the rows, risks, order list and answered decisions.
+- Signing keeps those and the alternatives, and gives an approved document.
+- After signing, growth keeps the platforms and deployments, and prices keep the hardware.
+- Choosing back restores the answers and the result, also after saving or signing.
+- "Apply all" gives the status, conditions and order list that the plan told, and is undone in one
+  step.
+- An offer gives the result and the risks that its dialog showed.
 """
 
 import gc

@@ -3,6 +3,8 @@
 Mutants are made mechanically from all rules, records and rows of the support table, and some of
 each topic and kind are drawn. The command fails for a survivor that is not known: one that bears
 on a verdict needs a reason in ``survivors.yaml``, any other a line in ``baseline.txt``.
+
+A rule base that already has a structural fault is rejected, since that would catch every mutant.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 A link that was raised to 1,000 Mbps on an assumed daily change may need 100 once that is measured,
 or no upgrade at all. The decision stands until the user changes it, so we have to say so.
+
+Fixes are tried from the last to the first, each without those already found needless, so of two
+that replace each other one stays. Improvements are withdrawn first, and make no fix needless.
 """
 
 from __future__ import annotations

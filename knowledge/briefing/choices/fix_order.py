@@ -3,6 +3,21 @@
 Several fixes usually work, and the cheapest is often bad advice: relaxing the RTO costs nothing. So
 ``_Rank`` lists what counts against a fix, and cost decides only between equals. For example, more
 memory comes before recovering fewer systems, and before growing from 3 hosts to 8.
+
+These points decide in turn:
+
+1. No presumed fact and no domains joined, then no concession, which is a relaxed requirement.
+2. No host cluster given up that exists, or on which a VM relies.
+3. A looser figure before giving up the event; the most rows of the cause settled; the closest
+   figure.
+4. No hosts multiplied where larger ones do; then the fewest misses, unproven recoveries and ending
+   releases. A shortage counts only among its own fixes.
+5. No specified protection dropped, no Azure added beside a recovery site, no worse recovery,
+   nothing discouraged.
+6. A mended part before another method, another platform or joined sites.
+7. Where Azure is reachable, a cloud witness before a share at an unconfirmed location. Then the
+   lowest cost. An upgrade other than disk space, or an SMB share, has no weight, so it never wins
+   by cost against a fix without it. At equal cost, the fewest warnings.
 """
 
 from __future__ import annotations

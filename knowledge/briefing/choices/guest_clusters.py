@@ -3,6 +3,8 @@
 We advise against a guest cluster on a host cluster unless a requirement needs it. Where such a
 cluster causes a miss, the plan follows that advice. Otherwise it would, say, buy a second cluster
 at the recovery site, only so that the shared disks can be replicated.
+
+Building around it is the second option, and the fix once the customer has decided to keep it.
 """
 
 from __future__ import annotations

@@ -4,6 +4,9 @@ Every trial judges the whole design, so a search costs more the more systems the
 charged in advance, by the size of the design and the kind of its cause, and then runs to its end.
 No result therefore depends on a clock, or on what a cache happens to hold. For example, a design
 of 30 systems gets eight searches, and one of 5 systems more than it will need.
+
+Accepted misses have a second budget, to show the fixes that were declined. Fixes that were taken
+get what is left, to list their other options.
 """
 
 from __future__ import annotations

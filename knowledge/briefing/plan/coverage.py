@@ -2,6 +2,14 @@
 
 For example, the customer accepts that Colo has 82 GB of memory and needs 144, so that four systems
 stay down. That still holds with 96 GB or three systems, but not with 160 GB needed or a fifth one.
+
+A cause is within a record if it has:
+
+- the same requirement and event, or a looser target;
+- the same reason or refused option. A shortage is one cause however mild, and the reason of a row
+  that follows from it may change;
+- no further system, listed VM or instance. A replica or a partner that we propose is none;
+- no worse status, longer time or larger shortfall.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""How many hosts may be added only so that whole VMs find room. The limit is our judgement."""
+"""How many hosts may be added only so that whole VMs find room. The limit is our judgement.
+
+The limit counts from the hosts that carry the sums with their reserve; in an option of a fix, from
+at least those that the design has. It does not reduce a signed number.
+"""
 
 from __future__ import annotations
 

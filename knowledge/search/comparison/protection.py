@@ -1,4 +1,13 @@
-"""The protection that a change takes from a system, and the design that keeps it."""
+"""The protection that a change takes from a system, and the design that keeps it.
+
+Every loss counts in the ranking of fixes. Rows and warnings leave out that of a method which was
+merely proposed: one that is not specified, adopted or signed, and cannot be running today. The
+dialog still marks each worse recovery.
+
+To keep the protection, three things are added in turn until nothing is lost: the system's proposals
+are adopted, its copy and interval become preferences, and the sites' proposals are adopted. A
+change that itself chooses a method or a variant has nothing to keep.
+"""
 
 from __future__ import annotations
 

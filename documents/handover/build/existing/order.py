@@ -1,4 +1,19 @@
-"""Puts the changes of the sites in operation first, in an order that keeps them running."""
+"""Puts the changes of the sites in operation first, in an order that keeps them running.
+
+The order is our judgement:
+
+1. Links, backups, new devices and the witness.
+2. The hosts, those that hold replicas first. Added hosts are installed, validated and joined. Each
+   existing host is then drained once, gets all its changes, and is resumed; with S2D the step waits
+   for the repair.
+3. Storage, other settings and the guests.
+4. After an upgrade, a test failover and then the configuration version of the VMs. VMs with a copy
+   on older hosts keep theirs.
+
+In an upgrade, hardware is changed in the first pass, and added hosts join after the last. Between
+2012 R2 and 2022 both sides pause to raise the VMs, because no version runs on both releases. Hosts
+that get new shared storage, or their first partner, get the steps that form a cluster.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Compares the cost of order lists by the user's prices, or else by ranges of relative weights."""
+"""Compares the cost of order lists by the user's prices, or else by ranges of relative weights.
+
+Prices convert to weights through priced items that both lists have in equal quantity. Without such
+an item the weights decide, unless the lists differ only in priced items, or the prices widen the
+lead. A list is not clearly cheaper while missing figures may raise its pool or its Standard
+licences. The ratio is taken in the middle of the ranges.
+"""
 
 from __future__ import annotations
 
