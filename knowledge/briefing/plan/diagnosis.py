@@ -1,4 +1,9 @@
-"""What shows the cause of a fault, and why a target is out of reach."""
+"""What shows the cause of a fault, and why a target is out of reach.
+
+A row of the plan has room for one or two sentences, so it tells the cause and not all that follows
+from it: "Depot has 224 GB of memory and needs 272", and not the seven systems that stay down. A
+relaxed target also needs its reason, the ``Barrier``: an RPO of 0 needs sites within 5 ms.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,8 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
-from knowledge.briefing.plan.net_fix import AZURE, NetFix
+from knowledge.briefing.plan.net_fix import NetFix
+from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.timing import TAKEOVER
 from knowledge.estate.assessment.model import TIMES, Measure, Row
@@ -271,6 +277,6 @@ def _barriers_of_row(net: NetFix, row: Row) -> Iterator[Barrier]:
     )
     if (row.event, row.measure, row.required) == (Event.SITE, Measure.RPO, 0) and not is_near:
         yield Barrier.DISTANCE
-    is_in_azure = chosen_method(workload, Event.SITE) == AZURE
+    is_in_azure = chosen_method(workload, Event.SITE) == SITE_RECOVERY
     if is_failover and workload.product == "sql-server" and is_in_azure:
         yield Barrier.SQL_IN_AZURE
