@@ -232,3 +232,20 @@ def test_the_heading_of_the_diagram_names_the_first_row():
     assert "memory" in findings(result)[0]["Problem"]
     heading = str(cached_picture_of_advice(result.advice, "en").headline.label)
     assert heading == "Not met: memory of Depot if a host fails"
+
+
+def test_apply_all_does_not_buy_a_link_that_was_refused_while_another_fault_hid_its_effect():
+    design = faulty(HEALTH_CHECK)
+    result = after_plan(choose(design, ids_by_number(assess(design).advice)[3], "accept"))
+    assert result.advice.design.link("Depot", "Colo").answers["replica_mbps"] == 10
+    decided = [row["Decided"] for row in findings(result)]
+    assert decided == ["yes", "yes", "No: the risk is accepted.", "yes"]
+    assert "All other requirements are met once changes 1, 2 and 4 are made" in opening(result)
+
+
+def test_a_new_release_of_a_product_takes_an_assumed_guest_os_along():
+    mail = f"name: Mail, product: exchange, product_release: 2016, memory: 128, {SMALL}"
+    design = edited(design_of(mail), "host_release: 2022", "host_release: 2016")
+    change = assess(design).to_dict()["plan"]["changes"][0]
+    after = choose(design, change["decision"], change["choice"])
+    assert after.workload("Mail").answers["guest_system"] == "2019"

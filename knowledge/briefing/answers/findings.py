@@ -42,6 +42,7 @@ from knowledge.briefing.plan.leaving_out import (
     causes_removed,
     net_change,
 )
+from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of, plan_with_accepted_misses
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.blueprint.planned_change import PlannedChange
@@ -163,27 +164,31 @@ def problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem
 def _problem_and_change(advice: Advice, fault: Refused | Missed) -> tuple[Problem, Choice | None]:
     plan, today = plan_with_accepted_misses(advice), advice_as_found(advice)
     raised_in = fault.raised_in or advice
+    step = next((step for step in plan.steps if step == fault), None) if plan else None
+    left = _left_after_plan(advice, plan, fault) if plan and not step else []
+    # Without a step of its own, a problem is what remains, with the figures that remain.
+    remaining = partial(problem_of, plan.after, left, today=plan.after) if plan and left else None
     if not fault.has_recommended_fix:
+        if remaining and not fault.is_postponed:
+            return remaining(), None
         return problem_of(raised_in, [fault], today=today), None
     before, after = fault.best_fix.trial.before, fault.best_fix.trial.after
-    step = next((step for step in plan.steps if step == fault), None) if plan else None
     alone = plan and step and advice_without_step(advice, plan, step)
     if plan and alone and causes_removed(alone, plan.after):
         before, after = alone, draft_of(plan.after)
     causes = causes_removed(before, after)
     change = net_change(before, after, causes)
-    if plan and not step:  # it is left out of the plan, so it is what remains after the plan
-        covered = [problems_covered(advice, part) for part in (fault, *fault.settles)]
-        others = problems_of(plan.after).difference(*covered)
-        if left := [*filter(_is_judged, causes_of(plan.after, without=others))]:
-            return problem_of(plan.after, left, today=today, fix=change), change
+    if remaining:
+        return remaining(fix=change), change
     if not causes:
         return problem_of(raised_in, [fault], today=today, fix=change), change
     return problem_of(before, causes, today=today, fix=change), change
 
 
-def _is_judged(cause: Refused | Missed) -> bool:
-    return not cause.cannot_be_judged
+def _left_after_plan(advice: Advice, plan: Plan, fault: Refused | Missed) -> list[Refused | Missed]:
+    covered = (problems_covered(advice, part) for part in (fault, *fault.settles))
+    causes = causes_of(plan.after, without=problems_of(plan.after).difference(*covered))
+    return [cause for cause in causes if not cause.cannot_be_judged]
 
 
 def _decided_improvement(advice: Advice, numbered: NumberedDecision) -> Improvement | None:

@@ -10,6 +10,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from knowledge.advice import Advice
+from knowledge.briefing.choices.needed_steps import problem_key, problems_of
 from knowledge.briefing.choices.outcomes import advice_after_choice
 from knowledge.briefing.choices.recommendations import rows_made_worse
 from knowledge.briefing.choices.trade_options import SMALL_POOL, TWO_HOSTS
@@ -56,7 +57,10 @@ def _with_requirements_put_first(advice: Advice, choices: list[Choice]) -> list[
         ):
             continue
         with_other = advice_after_choice(advice, other)
-        missed = rows_made_worse(with_other, with_usual)
+        unmet = problems_of(with_other)
+        missed = [
+            row for row in rows_made_worse(with_other, with_usual) if problem_key(row) not in unmet
+        ]
         if missed and _worsens_nothing(with_usual, with_other):
             reason = Recommendation(other.id, _REQUIREMENTS_FIRST, Circumstance.REQUIRED)
             return [

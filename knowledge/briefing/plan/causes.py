@@ -159,6 +159,19 @@ def _place_in_plan(
     )
 
 
+def with_consequences(advice: Advice, problems: Set[Hashable]) -> set[Hashable]:
+    """Return some problems with the misses that only follow from a shortage among them.
+
+    Whoever lives with a slow link also lives with the replicas that fall behind on it, even if
+    another fault has hidden that so far.
+    """
+    found = {*problems}
+    for cause in filter(is_shortage_of_site_or_link, causes_of(advice)) if problems else ():
+        if all(problem_key(row) in problems for row in cause.rows_to_cure):
+            found.update(map(problem_key, cause.rows))
+    return found
+
+
 def is_blocking(cause: Refused | Missed) -> bool:
     """Tell whether a cause keeps a cluster or a system from running at all."""
     return _stage_and_rows_to_order_by(cause)[0] < _Stage.SHORTAGE

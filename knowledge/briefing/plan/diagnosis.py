@@ -94,6 +94,7 @@ class Problem:
     """What goes wrong in ``raised_in`` without one change, the cause itself first."""
 
     raised_in: Advice
+    causes: tuple[Refused | Missed, ...]
     symptoms: tuple[Evidence | Refusal, ...]
     barriers: dict[Barrier, Guidance | None]
     is_new_shortage: bool
@@ -109,6 +110,7 @@ def problem_of(
     rows = [row for cause in causes for row in cause.rows]
     return Problem(
         raised_in=advice,
+        causes=tuple(causes),
         symptoms=tuple(
             _as_of_today(symptom, today) if isinstance(symptom, Evidence) else symptom
             for symptom in symptoms
@@ -139,7 +141,11 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
     refused = {name for refusal in refusals for name in refusal.names}
     shown = [evidence for evidence in symptoms if isinstance(evidence, Evidence)]
     first_rows = (evidence.rows[0] for evidence in shown if evidence.rows[0].measure in TIMES)
-    recoveries = {step.reason for row in first_rows for step in (row, *row.chain)}
+    recoveries = {
+        reason
+        for row in first_rows
+        for reason in (row.reason, *(step.reason for step in row.chain))
+    }
     has_figures = any(_is_lack_of_size(evidence.rows[0]) for evidence in shown)
     is_size_first = bool(shown) and _is_lack_of_size(shown[0].rows[0])
     alike = group_by_key(

@@ -61,8 +61,10 @@ def improvement_between(
     """Return an improvement that was taken; None if the design ``before`` it has no such choice."""
     trade = build_trade(before, decided.topic, sites=decided.sites, workloads=decided.workloads)
     choice = next((choice for choice in trade.alternatives if choice.id == decided.current), None)
-    taken = choice and replace(choice, changes=decided.choices[0].changes or choice.changes)
-    return taken and Improvement(decision_id, trade, _as_tried(taken, before, after))
+    if choice is None:
+        return None
+    taken = replace(choice, changes=decided.choices[0].changes or choice.changes)
+    return Improvement(decision_id, trade, _as_tried(taken, before, after))
 
 
 def _as_tried(choice: Choice, before: Advice, after: Advice) -> Choice:

@@ -15,6 +15,7 @@ from facts.design import Design
 from facts.question_bank import Value
 from facts.versions.recorded_choices import owners_by_address
 from knowledge.advice import Advice
+from knowledge.briefing.choices.declared_changes import is_stated
 from knowledge.briefing.choices.needed_steps import advice_after_fixes, problems_of
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.grouping import group_by_key
@@ -132,8 +133,16 @@ def _separate_changes(fix: Choice) -> Iterator[list[Point]]:
     yield from group_by_key(
         ((point.question, value) if point.entity == "workload" else point, point)
         for point, value in fix.changed_answers.items()
-        if not is_recovery_target(point)
+        if not (is_recovery_target(point) or _is_guest_of_upgraded_product(fix, point))
     ).values()
+
+
+def _is_guest_of_upgraded_product(fix: Choice, point: Point) -> bool:
+    """An assumed guest OS refuses nothing, so no trial shows that the new product needs another."""
+    is_upgraded = replace(point, question="product_release") in fix.changed_answers
+    return (
+        point.question == "guest_system" and is_upgraded and not is_stated(fix.trial.before, point)
+    )
 
 
 def _fails_on_same_proposals(advice: Advice, fixes: Fixes, whole: Advice) -> bool:

@@ -17,7 +17,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.changes.workloads import records_against_upgrade_in_place
 from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.load import gives_link_barely_enough_speed
-from knowledge.decisions import SITE_RECOVERY
+from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
@@ -34,7 +34,6 @@ from knowledge.search.comparison.protection import Loss, losses_to_tell, lost_pr
 from knowledge.search.cure_goal import firm_warnings
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.methods.designs import (
-    BACKUP_RESTORE,
     HOST_CLUSTER,
     chosen_method,
     is_guest_level_method,
@@ -65,9 +64,13 @@ class NewFigure(NamedTuple):
 
 
 class NetFix:
-    """The net difference of a fix. One without a trial has only its changed answers."""
+    """The net difference of a fix. One without a trial has only its changed answers.
 
-    def __init__(self, advice: Advice, fix: Choice) -> None:
+    ``found`` is the design before all changes. What only other changes bring cannot be lost.
+    """
+
+    def __init__(self, advice: Advice, fix: Choice, *, found: Advice | None = None) -> None:
+        self._found = found
         self.fix, self._changed = fix, fix.changed_answers
         self.before, self.after = (fix.tried.before, fix.tried.after) if fix.tried else [advice] * 2
         self.old, self.new = blueprint_of(self.before), blueprint_of(self.after)
@@ -267,7 +270,10 @@ class NetFix:
     @property
     def losses(self) -> list[Loss]:
         """The protection that exists or was specified, and that this fix takes."""
-        return [*losses_to_tell(self.before, lost_protection(self.before, self.after))]
+        lost, found = lost_protection(self.before, self.after), self._found or self.before
+        keys = {(loss.was.name, loss.event) for loss in lost}
+        told = losses_to_tell(found, lost_protection(found, self.after)) if lost else ()
+        return [loss for loss in told if (loss.was.name, loss.event) in keys]
 
     @property
     def outage_without_guest_clusters(self) -> float | None:

@@ -17,6 +17,7 @@ from knowledge.briefing.choices.needed_steps import (
 )
 from knowledge.briefing.outcomes.recoveries import Cell, Recovery
 from knowledge.briefing.outcomes.table import Section, Table, TableRow, rows_grouped_by_result
+from knowledge.briefing.plan.causes import with_consequences
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.standing import Standing
 from knowledge.estate.assessment.conditions import Condition
@@ -66,7 +67,11 @@ def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:
         for problem in problems_covered(advice, own)
     }
     left, rows = problems_of(plan.after), briefing_of(plan.after).assessment.rows
-    return bool(left) and left <= accepted and all(row.status.is_known for row in rows)
+    return (
+        bool(left)
+        and left <= with_consequences(plan.after, accepted)
+        and all(row.status.is_known for row in rows)
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -32,6 +32,7 @@ from knowledge.briefing.plan.causes import (
     is_blocking,
     is_shortage_of_site_or_link,
     missed_requirements_key,
+    with_consequences,
     with_remedies,
 )
 from knowledge.briefing.plan.model import is_folded
@@ -105,6 +106,7 @@ class StepSearch:
 
     def _leave_covered_alone(self) -> None:
         self._left_alone |= self._acceptances.take_covered(self.state, self._left_alone)
+        self._left_alone = with_consequences(self.state, self._left_alone)
 
     def _list_the_accepted(self) -> None:
         """Give each record its decision. The fixes that it declines have a budget of their own."""

@@ -14,10 +14,11 @@ from facts.releases import WINDOWS_SERVER
 from knowledge.briefing.change_preview import group_protection_losses
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.net_fix import NetFix, NewFigure
+from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.machines import ROLE_WISH
 from knowledge.search.changes import Change, Point, answer_at
-from knowledge.search.methods.designs import BACKUP_RESTORE, HOST_CLUSTER, chosen_method
+from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import (
     first_existing_phrase,
     join_with_catalogue_separators,

@@ -67,12 +67,12 @@ def problem_sentences(problem: Problem, language: str) -> Iterator[SourcedText]:
     """Yield what is wrong and why, the most telling first."""
     design = problem.raised_in.design
     refusals = [
-        [*_refusal_sentences(design, symptom, language)]
+        _refusal_and_reasons(design, symptom, language)
         for symptom in problem.symptoms
         if isinstance(symptom, Refusal)
     ]
-    yield from (sentences[0] for sentences in refusals)  # a full cell drops only their reasons
-    yield from (reason for sentences in refusals for reason in sentences[1:])
+    yield from (text for lead, _ in refusals for text in lead)  # a full cell drops only reasons
+    yield from (text for _, reasons in refusals for text in reasons)
     misses = [
         _miss_sentences(symptom, language, with_reason=not problem.barriers)
         for symptom in problem.symptoms
@@ -92,26 +92,23 @@ def _explanations(problem: Problem, language: str) -> Iterator[SourcedText]:
         yield from map(SourcedText, barred)
 
 
-def _refusal_sentences(design: Design, refusal: Refusal, language: str) -> Iterator[SourcedText]:
+def _refusal_and_reasons(
+    design: Design, refusal: Refusal, language: str
+) -> tuple[list[SourcedText], list[SourcedText]]:
+    """Return the sentence that names a refusal with its subject, if there is one, and the rest."""
     blueprint, ground, kind, names = refusal
     start = bool(ground.option and not ground.finding and not ground.is_shortfall)
     whom = display_name_for_subjects(blueprint, names, language, kind, start=start)
     reason = refusal_reason_sentences(ground, language)[0]
     if not ground.finding:
-        yield SourcedText(refusal_sentence(ground, whom, language))
-        yield reason
-    elif plain := first_existing_phrase(
-        [f"plan.finding.{ground.finding.id}"],
-        language,
-        whom=whom,
-        release=_releases_of(design, refusal, language),
-    ):
-        yield SourcedText(plain, reason.record)
-    else:
-        first, *others = split_into_sentences(reason.text, language)
-        yield SourcedText(first, reason.record)
-        yield SourcedText(phrase("plan.affects", language, whom=whom))
-        yield from map(SourcedText, others)
+        return [SourcedText(refusal_sentence(ground, whom, language))], [reason]
+    release = _releases_of(design, refusal, language)
+    keys = [f"plan.finding.{ground.finding.id}"]
+    if plain := first_existing_phrase(keys, language, whom=whom, release=release):
+        return [SourcedText(plain, reason.record)], []
+    first, *others = split_into_sentences(reason.text, language)
+    others.append(phrase("plan.affects", language, whom=whom))
+    return [], [SourcedText(first, reason.record), *map(SourcedText, others)]
 
 
 def _releases_of(design: Design, refusal: Refusal, language: str) -> str:

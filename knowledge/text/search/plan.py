@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from knowledge.advice import Advice
 from knowledge.briefing.answers.findings import PlanFinding, State, findings_of
 from knowledge.briefing.answers.replies import NumberedDecision
+from knowledge.briefing.answers.taken_fixes import advice_as_found
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Trade, Unanswered
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.estate.planning.build import blueprint_of
@@ -133,11 +134,19 @@ def _row(advice: Advice, finding: PlanFinding, language: str) -> PlanRow:
         return PlanRow(finding, language, (missing,), (phrase("plan.enter", language),))
     row = PlanRow(finding, language, _causes(advice, finding, language), ())
     if finding.change:
-        return _with_change(row, finding.change)
+        return _with_change(row, finding.change, advice_as_found(advice))
     if isinstance(decision, Trade):
         taken = choice_instruction(advice, decision, decision.choices[0], language)
         return replace(row, actions=(taken,))
     assert isinstance(decision, Refused | Missed)
+    if (
+        (problem := finding.problem)
+        and problem.causes
+        and not (decision.fixes or decision.is_postponed)
+    ):
+        decision = replace(
+            problem.causes[0], raised_in=problem.raised_in
+        )  # its hints fit the problem
     return replace(row, actions=tuple(filter(None, _instead_of_fix(advice, decision, language))))
 
 
@@ -152,9 +161,9 @@ def _causes(advice: Advice, finding: PlanFinding, language: str) -> tuple[Source
     return (SourcedText(subject),)
 
 
-def _with_change(row: PlanRow, change: Choice) -> PlanRow:
+def _with_change(row: PlanRow, change: Choice, found: Advice) -> PlanRow:
     finding, language = row.finding, row.language
-    words = FixWriter(NetFix(change.trial.before, change), language)
+    words = FixWriter(NetFix(change.trial.before, change, found=found), language)
     concessions, actions = [*words.concessions()], [*words.actions()]
     if not (concessions or actions):
         actions = [phrase("trades.changed", language)]
