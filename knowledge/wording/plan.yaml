@@ -24,9 +24,9 @@ not-approved: {en: "The open changes are not approved, and this order does not i
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
 in-order: {en: "Each consequence and each change to the order is that after the earlier changes.", ja: "影響と調達品の増減は、それより前の対策を実施した後の構成との差である。"}
 postponed.folded: {en: "{count} further problems; section {number} lists them.", ja: "ほかに{count}件の問題点がある ({number}節を参照)。"}
-postponed.folded.rationale: {en: "{count} further problems; the rationale lists them.", ja: "ほかに{count}件の問題点がある (設計書を参照)。"}
+postponed.folded.rationale: {en: "{count} further problems; the rationale lists them.", ja: "ほかに{count}件の問題点がある (基本設計書を参照)。"}
 rest: {en: "Section {number} has the rest.", ja: "続きは{number}節に示す。"}
-rest.rationale: {en: "The rationale has the rest.", ja: "続きは設計書に示す。"}
+rest.rationale: {en: "The rationale has the rest.", ja: "続きは基本設計書に示す。"}
 
 # The column "Decided".
 state.open: {en: open, ja: 未決}

@@ -156,7 +156,8 @@ def test_only_page_one_folds_the_postponed_causes(spent, language):
     numbers = [row[0] for row in page_one[1:]]
     assert f"{folded[0].number}–{folded[-1].number}" in numbers
     assert len(numbers) == len(changes) - len(folded) + 1
-    assert [row[0] for row in later[0][1:]] == [str(own.number) for own in folded]
+    in_full = [row[0] for row in later[0][1:]]  # with the rows that are too long for page one
+    assert in_full[-len(folded) :] == [str(own.number) for own in folded]
     told = " ".join(row[1] for row in page_one)
     assert "Mail" in told
     assert "Orders" in told
