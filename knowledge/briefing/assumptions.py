@@ -222,7 +222,7 @@ def _doubted_defaults(blueprint: Blueprint) -> Iterator[tuple[Statement, str]]:
             yield Default("offsite.backup", "no"), name
     keys = (fact.key for fact in blueprint.statements.displaced_facts)
     names = [key.name for key in keys if key.question in ATTACHED_STORAGE]
-    names += (name for own in conditions_on_outside_data(blueprint) for name in own.workloads)
+    names += (name for caveat in conditions_on_outside_data(blueprint) for name in caveat.workloads)
     for name in names:
         yield Default(DISKS, "virtual-disks"), name
         for vm in blueprint.workloads[name].machines:
@@ -412,7 +412,9 @@ def _premises_of_uptime(advice: Advice) -> Iterator[_Found]:
         yield Affects.METHODS, Premise.ONE_DOMAIN, "design", ""
     for site in premises.sites_with_remote_witness(blueprint):
         yield Affects.WITNESS, Premise.WITNESS_PATH, "site", site
-    for site in dict.fromkeys(own.site for own in blueprint.clusters.values() if own.stretched):
+    for site in dict.fromkeys(
+        cluster.site for cluster in blueprint.clusters.values() if cluster.stretched
+    ):
         yield Affects.METHODS, Premise.STRETCHED_SUBNETS, "site", site
     if blueprint.workloads:
         yield Affects.METHODS, Premise.UPS, "design", ""

@@ -297,15 +297,17 @@ class Briefing:
         """The conditions on what the design relies on and does not state."""
         found = conditions_on_unstated_facts(self.blueprint, self.assessment.unchecked)
         return one_condition_of_each_kind(
-            own
-            for own in found
-            if not own.is_advice
-            if own.sites[0] not in self._confirmed_sites.get(own.proviso, ())
+            condition
+            for condition in found
+            if not condition.is_advice
+            if condition.sites[0] not in self._confirmed_sites.get(condition.proviso, ())
         )
 
     @cached_property
     def _confirmed_sites(self) -> Mapping[Proviso, tuple[str, ...]]:
-        return {own.proviso: own.sites for own in self.assessment.confirmed_conditions}
+        return {
+            condition.proviso: condition.sites for condition in self.assessment.confirmed_conditions
+        }
 
     @cached_property
     def _unstated_provisos_by_workload(self) -> Mapping[str, list[Proviso]]:

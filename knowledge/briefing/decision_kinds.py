@@ -282,8 +282,10 @@ class Conditional(Decision):
 
     def is_part_of(self, conditions: Iterable[Condition]) -> bool:
         """Tell whether this asks about one of the conditions, which may cover further sites."""
-        alike = (own for own in conditions if own.proviso is self.condition.proviso)
-        return any(site in own.sites for own in alike for site in self.sites)
+        alike = (
+            condition for condition in conditions if condition.proviso is self.condition.proviso
+        )
+        return any(site in condition.sites for condition in alike for site in self.sites)
 
 
 @dataclass(frozen=True)

@@ -70,9 +70,9 @@ def decisions_on_refused(
         for decision in customer_decisions_for(advice)
         if isinstance(decision, kinds.Refused | kinds.Missed)
         if any(
-            sites.intersection(own.sites) or workloads.intersection(own.workloads)
-            for own in (decision, *decision.settles)
-            if isinstance(own, kinds.Refused)
+            sites.intersection(fault.sites) or workloads.intersection(fault.workloads)
+            for fault in (decision, *decision.settles)
+            if isinstance(fault, kinds.Refused)
         )
     ]
 
@@ -82,19 +82,19 @@ def other_ways_out(advice: Advice, kind: str, names: Sequence[str]) -> Iterator[
     for step in decisions_on_refused(advice, kind, names):
         if isinstance(step, kinds.Refused) and "platform" in dict(step.obstacles):
             continue  # nothing runs at the site without this step
-        for own in step.settles:
-            if isinstance(own, kinds.Refused) and not set(own.names).isdisjoint(names):
+        for settled in step.settles:
+            if isinstance(settled, kinds.Refused) and not set(settled.names).isdisjoint(names):
                 taken = step.best_fix.changed_answers.keys()
                 yield from (
                     fix
-                    for fix in offered_fixes(advice, own)
+                    for fix in offered_fixes(advice, settled)
                     if taken.isdisjoint(fix.changed_answers)
                 )
 
 
 def is_refusal_postponed(advice: Advice, kind: str, name: str) -> bool:
     """Tell whether the ways out for a site or workload are beyond the budget of the plan."""
-    return any(own.is_postponed for own in decisions_on_refused(advice, kind, [name]))
+    return any(decision.is_postponed for decision in decisions_on_refused(advice, kind, [name]))
 
 
 def are_decisions_quick_to_find(advice: Advice) -> bool:
@@ -150,7 +150,9 @@ def _decisions_left_by_plan(
             ):
                 yield decision
             continue
-        twin = next((own for own in later if _is_same_trade(own, decision)), None)
+        twin = next(
+            (later_trade for later_trade in later if _is_same_trade(later_trade, decision)), None
+        )
         is_moot = (
             after and not twin and _arises_with_proposals(advice, decision)
         ) or _is_part_of_miss(decision, misses)
@@ -166,7 +168,9 @@ def _is_moot_question(decision: Decision, after: Advice) -> bool:
     if not isinstance(decision, kinds.Unanswered):
         return False
     later = _decisions_on_missing_answers(after, ())
-    return all(own.keys[0].question != decision.keys[0].question for own in later)
+    return all(
+        later_decision.keys[0].question != decision.keys[0].question for later_decision in later
+    )
 
 
 def _arises_with_proposals(advice: Advice, trade: kinds.Trade) -> bool:
@@ -174,16 +178,19 @@ def _arises_with_proposals(advice: Advice, trade: kinds.Trade) -> bool:
     if advice.design.proposed:
         return True
     return any(
-        _is_same_trade(own, trade) for own in trades_of(trial_with_proposals(advice.design, advice))
+        _is_same_trade(other_trade, trade)
+        for other_trade in trades_of(trial_with_proposals(advice.design, advice))
     )
 
 
 def _is_answered(advice: Advice, trade: kinds.Trade) -> bool:
-    return any(own.id in advice.design.own_words.replies for own in (trade, *trade.wholes))
+    return any(
+        decision.id in advice.design.own_words.replies for decision in (trade, *trade.wholes)
+    )
 
 
 def _is_same_trade(trade: kinds.Trade, other: kinds.Trade) -> bool:
-    subjects, others = ({*(own.sites or own.workloads)} for own in (trade, other))
+    subjects, others = ({*(decision.sites or decision.workloads)} for decision in (trade, other))
     is_same_option = (trade.topic, trade.current) == (other.topic, other.current)
     return is_same_option and (subjects == others or bool(subjects & others))
 

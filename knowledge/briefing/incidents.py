@@ -112,9 +112,9 @@ def with_shared_rows_told_once(groups: Iterable[IncidentGroup]) -> list[Incident
         previous = told.pop()
         told.append(IncidentGroup((*previous.incidents, *group.incidents), shared))
         told += (
-            IncidentGroup(own.incidents, rest)
-            for own in (previous, group)
-            if (rest := tuple(row for row in own.rows if row not in shared))
+            IncidentGroup(neighbour.incidents, rest)
+            for neighbour in (previous, group)
+            if (rest := tuple(row for row in neighbour.rows if row not in shared))
         )
     return told
 

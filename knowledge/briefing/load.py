@@ -121,7 +121,9 @@ def sites_with_link_enough_only_today(briefing: Briefing) -> list[str]:
     }
     links = *briefing.assessment.lines, *azure_replication_links(briefing.blueprint)
     tight = (
-        own for own in links if speeds.get((own.source, own.target), inf) < own.mbps_with_growth
+        link
+        for link in links
+        if speeds.get((link.source, link.target), inf) < link.mbps_with_growth
     )
     return list(dict.fromkeys(link.source for link in tight))
 

@@ -211,7 +211,9 @@ class _Labeller:
             return None
         for where, part in (("", detail), (site, f"{detail}, {site}")):
             meant = aliases[group, where] & aliases[detail, where]
-            if meant <= self._chosen and not any(entities[own].has_typed_name for own in meant):
+            if meant <= self._chosen and not any(
+                entities[workload].has_typed_name for workload in meant
+            ):
                 label = Label(group, part)
                 self._parts[label] = detail, where
                 return label
@@ -223,7 +225,9 @@ class _Labeller:
         return tuple(
             name
             for name in names
-            if not any(entities[own].has_typed_name for own in aliases.get((name, ""), ()))
+            if not any(
+                entities[workload].has_typed_name for workload in aliases.get((name, ""), ())
+            )
         )
 
     def _label_for_whole_workload(self, entity: Entity, site: str) -> Label:

@@ -87,7 +87,7 @@ def find_choice(
         )
     if choice_id != numbered.decision.current:
         numbered = numbered.asked_for()
-    choices = {own.id: own for own in options_of(advice, numbered)}
+    choices = {option.id: option for option in options_of(advice, numbered)}
     if choice_id not in choices:
         if unlisted := _unlisted_option(advice, numbered, choices.values(), choice_id):
             return numbered, unlisted
@@ -101,7 +101,7 @@ def find_choice(
 def _unlisted_option(
     advice: Advice, numbered: NumberedDecision, listed: Iterable[Choice], choice_id: str
 ) -> Choice | None:
-    if not (raised := next((own.raised for own in listed if own.raised), None)):
+    if not (raised := next((option.raised for option in listed if option.raised), None)):
         return unlisted_choice(advice, numbered.decision, choice_id)
     fix = unlisted_choice(advice_before_choice(advice, numbered.id), raised, choice_id)
     return fix and replace(fix, withdraws=numbered.id, raised=raised)
@@ -111,7 +111,7 @@ def _unlisted_decision(advice: Advice, decision_id: str) -> NumberedDecision | N
     """Return a decision that is listed in parts, or within the decision on a miss."""
     regrouped = decision_for_unlisted_id(advice, decision_id, plan_of(advice))
     for part in [regrouped] if regrouped else decisions_besides_misses(advice):
-        whole = next((own for own in part.wholes if own.id == decision_id), part)
+        whole = next((wider for wider in part.wholes if wider.id == decision_id), part)
         if decision_id in (part.id, whole.id):
             is_wider = (whole.sites, whole.workloads) != (part.sites, part.workloads)
             decision = whole if decision_id == whole.id and is_wider else part
@@ -126,8 +126,8 @@ def _decision_on_switch_of_idle_host(advice: Advice, decision_id: str) -> Number
         return None
     words = advice.design.own_words.with_reply(decision_id, Reply(answer=ACCEPTED))
     with_host = trial_with_proposals(replace(stated_design(advice), own_words=words), advice)
-    found = (own for own in numbered_decisions(with_host) if own.id == decision_id)
-    return next((replace(own, number=0, reply=Reply()) for own in found), None)
+    found = (numbered for numbered in numbered_decisions(with_host) if numbered.id == decision_id)
+    return next((replace(numbered, number=0, reply=Reply()) for numbered in found), None)
 
 
 def design_with_choice(
@@ -181,7 +181,7 @@ def _with_recommended_fixes(
     advice: Advice, steps: Iterable[Decision]
 ) -> Iterator[tuple[NumberedDecision, Choice]]:
     for step in steps:
-        listed = (own for own in numbered_decisions(advice) if own.id == step.id)
+        listed = (numbered for numbered in numbered_decisions(advice) if numbered.id == step.id)
         yield next(listed, NumberedDecision(0, step.id, step, Reply())), choices_of(advice, step)[0]
 
 
@@ -229,8 +229,8 @@ def _with_record(
         design = with_proposals_held(
             design,
             {
-                own: architecture_in(proposals_of(after.design, own))
-                for own in owners_by_address(design)
+                owner: architecture_in(proposals_of(after.design, owner))
+                for owner in owners_by_address(design)
             },
         )
     if choice.withdraws and choice.id in (decision.current, ACCEPT, ASSUME, WITHDRAW):
@@ -338,7 +338,7 @@ def effect_of_choice(
     The effect of a fix is its difference after the earlier steps of the plan.
     """
     is_fix = bool(choice.tried) and not choice.withdraws
-    first_ids = [own.id for own in open_decisions(advice)[:_MAX_WITH_EFFECTS]]
+    first_ids = [decision.id for decision in open_decisions(advice)[:_MAX_WITH_EFFECTS]]
     if (
         choice.is_current
         or choice.asks

@@ -48,14 +48,14 @@ def options_of(advice: Advice, numbered: NumberedDecision) -> tuple[Choice, ...]
     return cached_until_deciding(
         advice,
         f"options of {numbered.id} {numbered.is_asked_for}",
-        lambda: tuple(sorted(options, key=lambda own: not own.is_recommended)),
+        lambda: tuple(sorted(options, key=lambda option: not option.is_recommended)),
     )
 
 
 def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterator[Choice]:
     decision = numbered.decision
-    own = decision.choices if isinstance(decision, Trade) else choices_of(advice, decision)
-    taken = next(choice for choice in own if choice.is_current)
+    choices = decision.choices if isinstance(decision, Trade) else choices_of(advice, decision)
+    taken = next(choice for choice in choices if choice.is_current)
     is_fix = decision.topic in CURED_TOPICS
     recorded = taken_fixes(advice).get(numbered.id) if is_fix else None
     if recorded and recorded.is_needless:
@@ -115,11 +115,13 @@ def _is_within_budget(advice: Advice, numbered: NumberedDecision) -> bool:
 def _twin_of(taken: Choice, options: Sequence[Choice], *, is_fix: bool) -> Choice | None:
     """Return the option that was taken. Fixes are numbered by a rank that may have changed."""
     same_changes = (
-        own
-        for own in options
-        if is_fix and own.changed_answers and own.changed_answers == taken.changed_answers
+        option
+        for option in options
+        if is_fix and option.changed_answers and option.changed_answers == taken.changed_answers
     )
-    return next(same_changes, None) or next((own for own in options if own.id == taken.id), None)
+    return next(same_changes, None) or next(
+        (option for option in options if option.id == taken.id), None
+    )
 
 
 def _targets_of_unknown_earlier_value(
@@ -132,8 +134,8 @@ def _targets_of_unknown_earlier_value(
     if numbered.reply.replaced_choice:
         return ()
     points = (
-        Point(own.entity, own.names, own.question)
-        for own in values_still_set(advice.design, numbered.reply)
+        Point(answer.entity, answer.names, answer.question)
+        for answer in values_still_set(advice.design, numbered.reply)
     )
     return tuple(
         point
@@ -155,17 +157,20 @@ def _matching_decision(
     )
     subjects = set(reply.sites or reply.workloads)
     alike = (
-        own
+        decision
         for part in raised
-        for own in (part, *part.wholes)
-        if own.topic == made.topic
-        if own.id == numbered.id
-        or subjects.intersection(own.sites or own.workloads)
-        or not (subjects or own.sites or own.workloads)
+        for decision in (part, *part.wholes)
+        if decision.topic == made.topic
+        if decision.id == numbered.id
+        or subjects.intersection(decision.sites or decision.workloads)
+        or not (subjects or decision.sites or decision.workloads)
     )
     return min(
         alike,
-        key=lambda own: (own.id != numbered.id, set(own.sites or own.workloads) != subjects),
+        key=lambda decision: (
+            decision.id != numbered.id,
+            set(decision.sites or decision.workloads) != subjects,
+        ),
         default=None,
     )
 

@@ -59,8 +59,8 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     was, now = map(records_keeping_guest_clusters, (advice.design.own_words, words))
     if was != now and causes_of(advice):
         return None  # the plan now builds around that guest cluster
-    held_before = {own for reply in earlier.values() for own in reply.held}
-    new_holds = words.holding_only(lambda own: own not in held_before)
+    held_before = {answer for reply in earlier.values() for answer in reply.held}
+    new_holds = words.holding_only(lambda answer: answer not in held_before)
     holds_more = any(reply.held for reply in new_holds.replies.values())
 
     def is_valid(result: object) -> bool:
@@ -78,7 +78,8 @@ def advice_with_own_words(advice: Advice, words: OwnWords) -> Advice | None:
     inherit_results(heir, advice, change, is_valid)
     assessment = assessment_of(advice)
     asked, now_asked = (
-        [*asked_conditions(own, assessment.rows, assessment.unchecked)] for own in (advice, heir)
+        [*asked_conditions(state, assessment.rows, assessment.unchecked)]
+        for state in (advice, heir)
     )
     return heir if asked == now_asked else None
 

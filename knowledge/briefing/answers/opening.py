@@ -22,11 +22,12 @@ def decisions_of_plan(advice: Advice) -> list[NumberedDecision]:
     plan = plan_of(advice)
     if plan is None:
         return []
-    ids = {own.id for own in plan.decisions}
+    ids = {decision.id for decision in plan.decisions}
     return [
-        own
-        for own in numbered_decisions(advice)
-        if own.decision.id in ids or (isinstance(own.decision, Unanswered) and not own.is_made)
+        numbered
+        for numbered in numbered_decisions(advice)
+        if numbered.decision.id in ids
+        or (isinstance(numbered.decision, Unanswered) and not numbered.is_made)
     ]
 
 
@@ -88,8 +89,10 @@ def opposed_guest_cluster_decisions(advice: Advice) -> list[NumberedDecision]:
 def is_guest_method_ours(advice: Advice, workload: str) -> bool:
     """Tell whether we chose the protection inside a workload's guests, and nobody asked for it."""
     questions = ("deployment", "wishes.guest_layer")
-    ours = [own for own in questions if advice.is_ours("workload", workload, own)]
+    ours = [question for question in questions if advice.is_ours("workload", workload, question)]
     entity = advice.design.workload(workload)
-    asked = {entity.answers.get(own) for own in questions if own not in ours}
-    asked |= {own.option for own in entity.overrides if own.decision == "guest_layer"}
+    asked = {entity.answers.get(question) for question in questions if question not in ours}
+    asked |= {
+        override.option for override in entity.overrides if override.decision == "guest_layer"
+    }
     return bool(ours) and asked <= {None, PROPOSE, UNKNOWN, "none", "standalone"}

@@ -45,13 +45,19 @@ class SiteNeeded:
 
 def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecision]:
     """Return the decisions that settle a risk."""
-    found = [own for own in numbered_decisions(advice) if risk.kind in own.decision.findings]
+    found = [
+        numbered
+        for numbered in numbered_decisions(advice)
+        if risk.kind in numbered.decision.findings
+    ]
     if not isinstance(risk.cause, LocalBackups):
         return found
     # A site that has its copy gets this decision too, and one that misses a requirement gets none.
     sites = set(risk.cause.sites)
-    found = [own for own in found if sites.intersection(own.decision.sites)]
-    return found if sites <= {site for own in found for site in own.decision.sites} else []
+    found = [numbered for numbered in found if sites.intersection(numbered.decision.sites)]
+    return (
+        found if sites <= {site for numbered in found for site in numbered.decision.sites} else []
+    )
 
 
 def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:

@@ -147,11 +147,18 @@ def decisions_by_reply_id(advice: Advice, raised: Iterable[Decision]) -> dict[st
     replies = advice.design.own_words.replies
     found: dict[str, Decision] = {}
     for part in raised:
-        answered = [own for own in part.wholes if isinstance(own, Trade) and own.id in replies]
-        decision = next((own for own in reversed(answered) if own.current == part.current), part)
+        answered = [
+            whole for whole in part.wholes if isinstance(whole, Trade) and whole.id in replies
+        ]
+        decision = next(
+            (whole for whole in reversed(answered) if whole.current == part.current), part
+        )
         found[_reply_id(advice, decision)] = decision
     asked_anew = {
-        site for own in found.values() if own.topic == Proviso.RESTORE_HOSTS for site in own.sites
+        site
+        for listed in found.values()
+        if listed.topic == Proviso.RESTORE_HOSTS
+        for site in listed.sites
     }
     for key, reply in sorted(replies.items()):
         is_on_other_figure = reply.topic == Proviso.RESTORE_HOSTS and asked_anew & {*reply.sites}
@@ -172,7 +179,10 @@ def _number_decisions_with_replies(advice: Advice) -> Iterator[NumberedDecision]
     earlier = {new: old for old in replies for new in ids_standing_for(advice, old)[:1]}
     signatures = advice.design.signed[-1:]
     signed = [
-        word for own in signatures for key, _ in own.decided for word in words_of_key(key)[:1]
+        word
+        for signature in signatures
+        for key, _ in signature.decided
+        for word in words_of_key(key)[:1]
     ]
 
     def rank(key: str) -> tuple[int, int]:
@@ -223,7 +233,8 @@ def _was_raised_against_advice(decision: Decision, reply: Reply) -> bool:
     if reply.has_changed_design:
         return reply.answer == ACCEPTED
     return not any(
-        own.is_current and (own.is_recommended or own.is_acceptable) for own in decision.choices
+        choice.is_current and (choice.is_recommended or choice.is_acceptable)
+        for choice in decision.choices
     )
 
 
@@ -345,8 +356,8 @@ def _recorded_decision(advice: Advice, reply: Reply) -> Trade:
         is_current=True,
         is_recommended=reply.answer == ACCEPTED,
         changes=tuple(
-            (Point(own.entity, own.names, own.question), value)
-            for own, value in values_still_set(advice.design, reply).items()
+            (Point(answer.entity, answer.names, answer.question), value)
+            for answer, value in values_still_set(advice.design, reply).items()
         ),
     )
     return Trade(

@@ -23,7 +23,9 @@ from knowledge.search.candidate_changes import is_shortage
 def decision_on_row(advice: Advice, row: Row) -> NumberedDecision | None:
     """Return the decision of the plan, or the accepted miss, that covers a missed row."""
     found = _faults_covering(advice, row)[:1]
-    return next((own for own in numbered_decisions(advice) if own.decision in found), None)
+    return next(
+        (numbered for numbered in numbered_decisions(advice) if numbered.decision in found), None
+    )
 
 
 def decisions_on_shortages(advice: Advice) -> list[NumberedDecision]:
@@ -65,10 +67,12 @@ def _faults_covering(advice: Advice, row: Row) -> list[Refused | Missed]:
     found = [
         decision
         for decision in (*plan.decisions, *plan.accepted)
-        if any(key in map(problem_key, own.rows) for own in (decision, *decision.settles))
+        if any(key in map(problem_key, fault.rows) for fault in (decision, *decision.settles))
     ]
     if key in problems_of(advice):  # a row that only repeats another is listed in no decision
-        found += [own for own in plan.steps if key not in problems_of(own.best_fix.trial.after)][:1]
+        found += [step for step in plan.steps if key not in problems_of(step.best_fix.trial.after)][
+            :1
+        ]
     if row.workload:
         return found or decisions_on_refused(advice, "workload", [row.workload])
     cluster = blueprint_of(advice).clusters.get(row.cluster)

@@ -59,8 +59,8 @@ def conclusions_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:
     numbers = group_by_key(
         ((vm.workload, vm.role, vm.cluster), str(vm.number)) for vm in _machines(blueprint)
     )
-    for place, own in numbers.items():
-        yield key_from_words(Aspect.VMS, *place), " ".join(own)
+    for place, vm_numbers in numbers.items():
+        yield key_from_words(Aspect.VMS, *place), " ".join(vm_numbers)
 
 
 def _checksum_at_site(blueprint: Blueprint, condition: Condition, site: str) -> str:
@@ -74,7 +74,9 @@ def _checksum_at_site(blueprint: Blueprint, condition: Condition, site: str) -> 
 
 
 def _machines(blueprint: Blueprint) -> Iterator[Machine]:
-    return (vm for own in blueprint.workloads.values() for vm in own.machines if vm.certain)
+    return (
+        vm for workload in blueprint.workloads.values() for vm in workload.machines if vm.certain
+    )
 
 
 def has_any_change(since: ChangesSinceSigning) -> bool:

@@ -72,11 +72,11 @@ def state_of_decision(
 def decisions_for_signature(advice: Advice) -> Iterator[tuple[str, str]]:
     """Yield the entries of ``Signature.decided``: id and subjects, and "open" or "made CHOICE"."""
     yield "format", "1"  # tells a design without decisions from a signature that lacks them
-    for own in numbered_decisions(advice):
-        sites = (f"site:{name}" for name in own.decision.sites)
-        workloads = (f"workload:{name}" for name in own.decision.workloads)
-        state = f"{_MADE} {own.decision.current}" if own.is_made else _OPEN
-        yield key_from_words(own.id, *sites, *workloads), state
+    for numbered in numbered_decisions(advice):
+        sites = (f"site:{name}" for name in numbered.decision.sites)
+        workloads = (f"workload:{name}" for name in numbered.decision.workloads)
+        state = f"{_MADE} {numbered.decision.current}" if numbered.is_made else _OPEN
+        yield key_from_words(numbered.id, *sites, *workloads), state
 
 
 def signed_decisions(advice: Advice, names: Names) -> list[SignedDecision]:
@@ -99,7 +99,11 @@ def _recorded_decisions(
         if state in (_MADE, _OPEN) and (words := words_of_key(key)):
             subjects = [word.partition(":") for word in words[1:]]
             sites, workloads = (
-                tuple(names.later_name(kind, name) for own, _, name in subjects if own == kind)
+                tuple(
+                    names.later_name(kind, name)
+                    for subject_kind, _, name in subjects
+                    if subject_kind == kind
+                )
                 for kind in ("site", "workload")
             )
             reply = advice.design.own_words.replies.get(words[0], Reply())
@@ -110,18 +114,20 @@ def _matched_with_today(
     advice: Advice, signature: Signature, names: Names
 ) -> Iterator[SignedDecision]:
     recorded = list(_recorded_decisions(advice, signature, names))
-    waiting = {own.id: own for own in numbered_decisions(advice)}
-    same_id = {own.id: waiting.pop(own.id) for own in recorded if own.id in waiting}
+    waiting = {numbered.id: numbered for numbered in numbered_decisions(advice)}
+    same_id = {
+        decision.id: waiting.pop(decision.id) for decision in recorded if decision.id in waiting
+    }
     for signed in recorded:
         is_as_signed = signed.is_made or signed.id in same_id
         is_renamed = any(one.now in (*signed.sites, *signed.workloads) for one in names.renamed)
         if regrouped := () if is_as_signed or is_renamed else ids_standing_for(advice, signed.id):
             parts = (waiting.pop(key) for key in regrouped if key in waiting)
-            yield from (replace(signed, id=own.id, reply=own.reply, today=own) for own in parts)
+            yield from (replace(signed, id=part.id, reply=part.reply, today=part) for part in parts)
             continue
         today = same_id.get(signed.id)
         if today is None and names.renamed:  # ids depend on names
-            alike = [key for key, own in waiting.items() if _is_alike(signed, own)]
+            alike = [key for key, numbered in waiting.items() if _is_alike(signed, numbered)]
             today = waiting.pop(alike[0]) if alike else None
         yield replace(signed, id=today.id, reply=today.reply, today=today) if today else signed
 
@@ -137,12 +143,14 @@ def _is_alike(signed: SignedDecision, today: NumberedDecision) -> bool:
 
 def _answers_of_1_6(advice: Advice) -> Iterator[SignedDecision]:
     """Yield every answer as a decision made: in that release, an answer changed no design."""
-    answered = [own for own in numbered_decisions(advice) if own.reply.answer]
-    for own in answered:
-        subjects = own.decision.sites, own.decision.workloads
-        yield SignedDecision(own.id, True, own.reply, _choice_meant_in_1_6(own), *subjects, own)
+    answered = [numbered for numbered in numbered_decisions(advice) if numbered.reply.answer]
+    for numbered in answered:
+        subjects = numbered.decision.sites, numbered.decision.workloads
+        yield SignedDecision(
+            numbered.id, True, numbered.reply, _choice_meant_in_1_6(numbered), *subjects, numbered
+        )
     # It asked about each trade once, so a further answer on the same one had lapsed already.
-    settled = {own.decision.topic for own in answered} & trades_by_topic().keys()
+    settled = {numbered.decision.topic for numbered in answered} & trades_by_topic().keys()
     for key, reply in unmatched_replies(advice).items():
         if reply.answer and topic_of_id(key) not in settled:
             yield SignedDecision(key, True, reply, _trade_accepted_in_1_6(topic_of_id(key), reply))

@@ -77,7 +77,7 @@ def fewer_recovered_systems(advice: Advice, decision: Refused | Missed) -> Itera
 def _most_dispensable_first(advice: Advice, rows: list[Row]) -> list[str]:
     """Return the systems that no other needs: those with the longest RTO, then the largest."""
     blueprint, places = blueprint_of(advice), places_in_design(advice.design)
-    needs = (need for own in blueprint.dependencies.values() for need in own)
+    needs = (need for system_needs in blueprint.dependencies.values() for need in system_needs)
     providers = {name for need in needs for name in need.providers}
     limits = {row.workload: row.required for row in rows if row.measure is Measure.RTO}
 

@@ -143,9 +143,11 @@ def _wins_tie(fix: Choice, other: Choice) -> bool:
         return _spares_a_share(fix, other)
     if is_known_to_cost_less(other, fix):
         return False
-    own, others = ({noted.id for noted in firm_warnings(one.trial.after)} for one in (fix, other))
+    warnings, others = (
+        {noted.id for noted in firm_warnings(one.trial.after)} for one in (fix, other)
+    )
     return is_known_to_cost_less(fix, other) or (
-        own < others and _have_comparable_costs(fix, other)
+        warnings < others and _have_comparable_costs(fix, other)
     )
 
 
@@ -173,10 +175,10 @@ def _has_confirmed_share(advice: Advice, site: str) -> bool:
 
 
 def _have_comparable_costs(fix: Choice, other: Choice) -> bool:
-    own, others = (
+    purchases, others = (
         unweighed_purchases(one.trial.after, one.changed_answers) for one in (fix, other)
     )
-    return own == others
+    return purchases == others
 
 
 def _departure_of(fix: Choice) -> Departure:
@@ -186,7 +188,7 @@ def _departure_of(fix: Choice) -> Departure:
     if any(question.startswith(_OF_PLATFORM) for question in questions):
         return Departure.PLATFORM
     is_method = any(cure.method for cure in fix.cures) or any(
-        own in _OF_METHOD for own in questions
+        question in _OF_METHOD for question in questions
     )
     return Departure.METHOD if is_method else Departure.PART
 

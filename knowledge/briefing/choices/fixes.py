@@ -117,24 +117,24 @@ def _best_two_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice,
     if isinstance(decision, Missed):
         fixes += working(_rival_fixes(advice, decision))
     fixes += working(
-        own for own in looser_limits(decision) if works_as_it_is(advice, decision, own)
+        fix for fix in looser_limits(decision) if works_as_it_is(advice, decision, fix)
     )
-    if isinstance(decision, Refused) or all(own.is_concession or own.presumes for own in fixes):
-        starts = sorted(untried_ways_out(advice, decision), key=lambda own: own.is_concession)
-        if any(own.is_concession and works_as_it_is(advice, decision, own) for own in fixes):
-            starts = [own for own in starts if not own.is_concession]
+    if isinstance(decision, Refused) or all(fix.is_concession or fix.presumes for fix in fixes):
+        starts = sorted(untried_ways_out(advice, decision), key=lambda start: start.is_concession)
+        if any(fix.is_concession and works_as_it_is(advice, decision, fix) for fix in fixes):
+            starts = [start for start in starts if not start.is_concession]
         fixes += islice(working(_ways_out(advice, decision, starts[:_MAX_STARTS])), _MAX_WAYS)
-    if not any(own.is_concession for own in fixes):
+    if not any(fix.is_concession for fix in fixes):
         fixes += working(_ways_out(advice, decision, fewer_recovered_systems(advice, decision)))
     if not fixes:
         return ()
     best, *others = best_fix_first(fixes)
-    unproven = max(flaws_of(own).unproven for own in (advice, best.trial.after))
+    unproven = max(flaws_of(state).unproven for state in (advice, best.trial.after))
     complete = [
-        own
-        for own in others
-        if own.trial.settled >= best.trial.settled
-        if flaws_of(own.trial.after).unproven <= unproven
+        fix
+        for fix in others
+        if fix.trial.settled >= best.trial.settled
+        if flaws_of(fix.trial.after).unproven <= unproven
     ]
     return best, *islice(_second_options(decision, best, complete), 1)
 
@@ -143,17 +143,17 @@ def _second_options(
     decision: Refused | Missed, best: Choice, others: Sequence[Choice]
 ) -> Iterator[Choice]:
     """Yield the other fixes, beginning with the one that a customer is likeliest to ask for."""
-    alike = [own for own in others if own.is_concession == best.is_concession and not own.presumes]
-    yield from (own for own in alike if is_known_to_cost_less(own, best, clearly=True))
+    alike = [fix for fix in others if fix.is_concession == best.is_concession and not fix.presumes]
+    yield from (fix for fix in alike if is_known_to_cost_less(fix, best, clearly=True))
     if dropped_guest_clusters(best):  # whoever asked for one wants to know what keeping it takes
         yield from (other for other in alike if not dropped_guest_clusters(other))
     if best.is_concession:
-        yield from (own for own in others if own.presumes)
+        yield from (fix for fix in others if fix.presumes)
         if all(map(is_recovery_target, best.trial.difference.answers)):
             # The closest figure takes no work, so a looser one is of use only if it saves money.
-            others = [own for own in others if is_known_to_cost_less(own, best)]
+            others = [fix for fix in others if is_known_to_cost_less(fix, best)]
     elif isinstance(decision, Missed):
-        yield from (own for own in others if own.is_concession and not own.presumes)
+        yield from (fix for fix in others if fix.is_concession and not fix.presumes)
     yield from others
 
 
@@ -162,10 +162,10 @@ def _fixes_from_cures(advice: Advice, decision: Refused | Missed) -> Iterator[Ch
     groups = row_groups_to_cure(advice, decision)
     for place, rows in enumerate(groups[: max_groups_searched(advice)]):
         cures = cures_for_row(advice, rows[0])
-        sound = [own for own in cures if not own.presumes]
-        for cure in [own for own in sound if not own.is_concession][:_MAX_CURES] or sound[:1]:
+        sound = [cure for cure in cures if not cure.presumes]
+        for cure in [cure for cure in sound if not cure.is_concession][:_MAX_CURES] or sound[:1]:
             yield joined_cures(advice, Remedy(rows, cure), groups[place + 1 :])
-        for cure in [own for own in cures if own.presumes][:1]:
+        for cure in [cure for cure in cures if cure.presumes][:1]:
             yield joined_cures(advice, Remedy(rows, cure), ())
         if sound:
             return

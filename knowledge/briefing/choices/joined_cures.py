@@ -40,7 +40,9 @@ def row_groups_to_cure(advice: Advice, decision: Refused | Missed) -> list[tuple
         return []  # they follow from the refusal of the cluster
     places = places_in_design(advice.design)
     groups = (
-        rows_still_missed(advice, own.rows) for own in decision.remedies if not own.cured_along
+        rows_still_missed(advice, remedy.rows)
+        for remedy in decision.remedies
+        if not remedy.cured_along
     )
     return sorted(
         filter(None, groups),
@@ -81,6 +83,8 @@ def _with_step(steps: tuple[Remedy, ...], step: Remedy) -> tuple[Remedy, ...]:
     *earlier, last = steps
     values = dict(last.plain_changes)
     values.update(strictest_change_per_answer((*step.plain_changes, *last.plain_changes)))
-    risks = {risk.id: risk for own in (last, step) if own.cure for risk in own.cure.drawbacks}
+    risks = {
+        risk.id: risk for remedy in (last, step) if remedy.cure for risk in remedy.cure.drawbacks
+    }
     cure = Cure(tuple(values.items()), drawbacks=tuple(risks.values()))
     return *earlier, Remedy((*last.rows, *step.rows), cure)

@@ -52,13 +52,17 @@ def with_proposals_held(design: Design, more: Decided) -> Design:
         new = more.get((kind, (entity.name,)), {})
         return replace(
             entity,
-            adopted={key: own for key, own in entity.adopted.items() if new.get(key, own) == own},
+            adopted={
+                key: value for key, value in entity.adopted.items() if new.get(key, value) == value
+            },
         )
 
     # A record keeps what stays as it decided, so that it still holds after choosing back.
     added = as_held_answers(more)
     words = design.own_words.holding_only(
-        lambda own: own in added or own.question not in more.get((own.entity, own.names), ())
+        lambda answer: (
+            answer in added or answer.question not in more.get((answer.entity, answer.names), ())
+        )
     )
     held = tuple(dict.fromkeys((*words.replies.get(PENDING, Reply()).held, *added)))
     return replace(
@@ -78,14 +82,18 @@ def advice_on_changed_design(before: Advice, changed: Design) -> Advice:
         return trial_with_proposals(changed, before)
     owners = _changed_owners(stated_design(before), changed)
     sites = _sites_of(changed, owners)
-    at_sites = {("workload", (own.name,)) for site in sites for own in changed.workloads_at(site)}
+    at_sites = {
+        ("workload", (workload.name,)) for site in sites for workload in changed.workloads_at(site)
+    }
     scopes = (
-        {own for own in owners if own[0] == "workload"},
+        {owner for owner in owners if owner[0] == "workload"},
         {*owners, *at_sites, *(("site", (site,)) for site in sites)},
         {*decided},
     )
     results: list[Advice] = []
-    for scope in dict.fromkeys(frozenset(own.intersection(decided)) for own in scopes):
+    for scope in dict.fromkeys(
+        frozenset(candidates.intersection(decided)) for candidates in scopes
+    ):
         results.append(_proposed_anew(before, changed, scope))
         if count_shortfalls(results[-1]) <= count_shortfalls(before):
             break
@@ -99,7 +107,9 @@ def _proposed_anew(before: Advice, changed: Design, owners: Collection[Owner]) -
     free = with_signature_released(without_adopted_or_proposed_answers(changed))
     free = replace(free, own_words=free.own_words.holding_only(lambda _: False))
     trial = trial_with_proposals(
-        with_proposals_held(free, {own: decided[own] for own in decided if own not in owners}),
+        with_proposals_held(
+            free, {owner: decided[owner] for owner in decided if owner not in owners}
+        ),
         before,
     )
     departures: Decided = {}
@@ -116,8 +126,8 @@ def _changed_owners(before: Design, after: Design) -> list[Owner]:
     earlier = owners_by_address(before)
     return [
         owner
-        for owner, own in owners_by_address(after).items()
-        if owner not in earlier or earlier[owner].answers != own.answers
+        for owner, entity in owners_by_address(after).items()
+        if owner not in earlier or earlier[owner].answers != entity.answers
     ]
 
 
@@ -130,7 +140,7 @@ def _sites_of(design: Design, owners: Collection[Owner]) -> set[str]:
 
 def sites_with_other_platform(before: Advice, after: Advice) -> list[str]:
     """Return the sites of both designs whose kind of hosts or storage differs."""
-    differing = {own.site for own in built_platforms(before) ^ built_platforms(after)}
+    differing = {platform.site for platform in built_platforms(before) ^ built_platforms(after)}
     remaining = {site.name for site in after.design.sites}
     return [site.name for site in before.design.sites if site.name in differing & remaining]
 
@@ -138,11 +148,11 @@ def sites_with_other_platform(before: Advice, after: Advice) -> list[str]:
 def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
     """Give the sites that a change is not about their platform back, unless that misses more."""
     changed = stated_design(after)
-    own = _sites_of(changed, _changed_owners(stated_design(before), changed))
-    if own.issuperset(sites_with_other_platform(before, after)):
+    changed_sites = _sites_of(changed, _changed_owners(stated_design(before), changed))
+    if changed_sites.issuperset(sites_with_other_platform(before, after)):
         return after
     platforms: Decided = {}
-    for site in (site.name for site in changed.sites if site.name not in own):
+    for site in (site.name for site in changed.sites if site.name not in changed_sites):
         was, now = (proposals_of(one.design, ("site", (site,))) for one in (before, after))
         platforms["site", (site,)] = {
             key: was.get(key) for key in (*was, *now) if key.startswith((STORAGE, "places."))
@@ -154,9 +164,11 @@ def with_other_platforms_kept(before: Advice, after: Advice) -> Advice:
 def sites_losing_existing_cluster(before: Advice, after: Advice) -> set[str]:
     """Return the sites whose existing cluster a change turns into standalone hosts."""
     had = {
-        own.site for own in blueprint_of(before).clusters.values() if own.existing and own.clustered
+        cluster.site
+        for cluster in blueprint_of(before).clusters.values()
+        if cluster.existing and cluster.clustered
     }
-    have = {own.site for own in blueprint_of(after).clusters.values() if own.clustered}
+    have = {cluster.site for cluster in blueprint_of(after).clusters.values() if cluster.clustered}
     return had.intersection(blueprint_of(after).sites) - have
 
 
@@ -171,13 +183,13 @@ def with_clusters_kept(after: Advice, losing: Collection[str]) -> Advice:
     if not clusters:
         return after
     kept = trial_with_proposals(with_proposals_held(changed, clusters), after)
-    return min(kept, after, key=lambda own: count_shortfalls(own).missed)
+    return min(kept, after, key=lambda trial: count_shortfalls(trial).missed)
 
 
 def with_protection_kept(before: Advice, after: Advice) -> Advice:
     """Give the workloads their methods back, after a choice that is not about them."""
     methods: Decided = {}
-    for owner in (("workload", (own.name,)) for own in before.design.workloads):
+    for owner in (("workload", (workload.name,)) for workload in before.design.workloads):
         was, now = (proposals_of(one.design, owner) for one in (before, after))
         if was != now:
             methods[owner] = {key: was.get(key) for key in (*was, *now)}
@@ -192,7 +204,7 @@ def replaced_proposals(
     """Yield each proposal on the architecture that a change has altered, and the sizes if asked."""
     selected = dict if with_sizes else architecture_in
     for owner in owners_by_address(before.design):
-        was, now = (selected(proposals_of(own.design, owner)) for own in (before, after))
+        was, now = (selected(proposals_of(advice.design, owner)) for advice in (before, after))
         yield from differing_answers(owner, was, now, PROPOSED)
 
 
@@ -226,14 +238,18 @@ def _without_proposals_of_choice(advice: Advice, changes: Sequence[ChosenAnswer]
     for owner in owners_by_address(design):
         proposed = proposals_of(advice.design, owner)
         undecided = [
-            own
-            for own in changes
-            if (own.entity, own.names) == owner and own.question not in decided.get(owner, ())
+            answer
+            for answer in changes
+            if (answer.entity, answer.names) == owner
+            and answer.question not in decided.get(owner, ())
         ]
         if any(
-            (own.question, recorded_value(own, own.value)) in proposed.items() for own in undecided
+            (answer.question, recorded_value(answer, answer.value)) in proposed.items()
+            for answer in undecided
         ):
-            restored[owner] = {own.question: recorded_value(own, own.replaced) for own in undecided}
+            restored[owner] = {
+                answer.question: recorded_value(answer, answer.replaced) for answer in undecided
+            }
     if not restored:
         return advice
     earlier = trial_with_proposals(with_proposals_held(design, restored), advice)

@@ -73,13 +73,15 @@ def unlisted_choice(advice: Advice, decision: kinds.Decision, choice_id: str) ->
     if concedes is None or not isinstance(decision, kinds.Refused | kinds.Missed):
         return None
     offered = offered_fixes(advice, decision)
-    known = [(own.changed_answers, len(own.cures)) for own in offered]
+    known = [(offer.changed_answers, len(offer.cures)) for offer in offered]
     others = (
-        own
-        for own in further_fixes(advice, decision)
-        if (own.changed_answers, len(own.cures)) not in known
+        further_fix
+        for further_fix in further_fixes(advice, decision)
+        if (further_fix.changed_answers, len(further_fix.cures)) not in known
     )
-    alike = (own for own in chain(others, offered) if own.is_concession == concedes)
+    alike = (
+        candidate for candidate in chain(others, offered) if candidate.is_concession == concedes
+    )
     fix = next(chain(alike, offered if concedes else ()), None)
     return fix and replace(fix, id=choice_id)
 

@@ -148,11 +148,15 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         added=tuple(items_beyond(new_order, old_order)),
         saved=tuple(items_beyond(old_order, new_order)),
         recoveries=tuple(_changed_recoveries(before, after)),
-        removed_risks=tuple(own for own in _risks_beyond(before, after) if is_survived(after, own))
+        removed_risks=tuple(
+            risk for risk in _risks_beyond(before, after) if is_survived(after, risk)
+        )
         if was.assessment.status is now.assessment.status
         else (),
         new_risks=tuple(
-            own for own in _risks_beyond(after, before) if not _was_only_hidden(own, before, after)
+            risk
+            for risk in _risks_beyond(after, before)
+            if not _was_only_hidden(risk, before, after)
         ),
         exchanged=tuple(_exchanged_items(new_order, old_order)),
         rebuilt_sites=tuple(
@@ -167,7 +171,7 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
 def _main_platform(advice: Advice, site: str) -> list[tuple[bool, str]]:
     """Return whether a site's main hosts are clustered, and their kind of storage."""
     main = briefing_of(advice).blueprint.clusters_at(site)[:1]
-    return [(own.clustered, own.storage.kind) for own in main]
+    return [(cluster.clustered, cluster.storage.kind) for cluster in main]
 
 
 def _was_only_hidden(risk: RemainingRisk, before: Advice, after: Advice) -> bool:
@@ -228,15 +232,19 @@ def counted_as(item: Item) -> tuple[object, ...]:
 
 def _changed_recoveries(before: Advice, after: Advice) -> Iterator[ChangedRecovery]:
     for incident in (Incident.HOST, Incident.BUILDING, Incident.SITE):
-        was, now = (briefing_of(own).recoveries_by_workload(incident) for own in (before, after))
+        was, now = (
+            briefing_of(advice).recoveries_by_workload(incident) for advice in (before, after)
+        )
         changed = group_by_key(
             (_fate(recovery.cell), recovery)
             for name, recovery in now.items()
             if name in was and _fate(was[name].cell) != _fate(recovery.cell)
         )
         for alike in changed.values():
-            slowest = max((own.cell for own in alike), key=lambda cell: cell.outage.worst or 0)
-            names = tuple(own.workload for own in alike)
+            slowest = max(
+                (recovery.cell for recovery in alike), key=lambda cell: cell.outage.worst or 0
+            )
+            names = tuple(recovery.workload for recovery in alike)
             was_lost = all(was[name].cell.loses_all_data for name in names)
             yield ChangedRecovery(incident, names, slowest, was_lost and slowest.way.stays_down)
 

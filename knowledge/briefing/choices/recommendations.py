@@ -65,7 +65,11 @@ def recommendation_for(
             case None:
                 return True
 
-    return next(own for own in entry.recommendations if applies(own.circumstance))
+    return next(
+        recommendation
+        for recommendation in entry.recommendations
+        if applies(recommendation.circumstance)
+    )
 
 
 def are_test_systems(advice: Advice, workloads: Sequence[str]) -> bool:
@@ -75,7 +79,7 @@ def are_test_systems(advice: Advice, workloads: Sequence[str]) -> bool:
 
 
 def _have_one_host_each(blueprint: Blueprint, sites: Sequence[str]) -> bool:
-    return all([own.hosts for own in blueprint.clusters_at(site)] == [1] for site in sites)
+    return all([cluster.hosts for cluster in blueprint.clusters_at(site)] == [1] for site in sites)
 
 
 def _can_wait_for_a_switch(advice: Advice, name: str) -> bool:
@@ -108,7 +112,9 @@ def requirements_at_stake(
     The requirement may be that of a dependant. One trial serves all workloads, in a design of any
     size. It is made only for a trade with the exception ``required``.
     """
-    if all(own.circumstance is not Circumstance.REQUIRED for own in entry.unless):
+    if all(
+        recommendation.circumstance is not Circumstance.REQUIRED for recommendation in entry.unless
+    ):
         return {}
 
     def work_out() -> dict[str, Row]:

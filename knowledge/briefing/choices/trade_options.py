@@ -113,8 +113,8 @@ def _split(
         return [trade]
     parts = []
     for alike in groups.values():
-        sites = tuple(site for own, _ in alike for site in own)
-        names = tuple(name for _, own in alike for name in own)
+        sites = tuple(site for subject_sites, _ in alike for site in subject_sites)
+        names = tuple(name for _, workloads in alike for name in workloads)
         part = replace(trade, facts=(*sites, *names), sites=sites, workloads=names, whole=trade)
         parts.append(_with_options(advice, part, needs))
     return parts
@@ -208,10 +208,11 @@ def _plan_with_second_hosts(advice: Advice, site: str) -> Edit:
     stated = parse_cluster_plan(str(advice.design.site(site).answers.get(QUESTION, "")))
     point = Point("site", (site,), QUESTION)
     unsized = (
-        PlannedCluster(own.group, own.hosts) for own in cluster_plan_of_site(advice.design, site)
+        PlannedCluster(cluster.group, cluster.hosts)
+        for cluster in cluster_plan_of_site(advice.design, site)
     )
     plan = stated if is_stated(advice, point) else unsized
-    grown = (replace(own, hosts=max(own.hosts, 2)) for own in plan)
+    grown = (replace(cluster, hosts=max(cluster.hosts, 2)) for cluster in plan)
     return point, format_cluster_plan(grown)
 
 
@@ -284,7 +285,9 @@ def _second_paths(advice: Advice, site: str) -> Iterator[Edit]:
         yield switches, 2
     stated = advice.design.site(site).answers
     clusters = blueprint_of(advice).clusters_at(site)
-    single = {f"network_redundancy.{kind}" for own in clusters for kind in own.single_networks}
+    single = {
+        f"network_redundancy.{kind}" for cluster in clusters for kind in cluster.single_networks
+    }
     for topic, definition in DECISIONS.items():
         if definition.wish and (topic in single or stated.get(definition.wish) == "single-nic"):
             yield Point("site", (site,), definition.wish), _best_redundancy(advice, topic, site)
@@ -313,7 +316,7 @@ def _best_redundancy(advice: Advice, topic: str, site: str) -> str | None:
     """Return how to make a network redundant. Hosts whose VMs get SET get no LBFO team."""
     options = advice.decision(topic, site).options
     good = (option.id for option in options if option.merits and not option.high.is_barring)
-    best = min(good, key=lambda own: own not in ("mpio", "set"), default=None)
+    best = min(good, key=lambda option_id: option_id not in ("mpio", "set"), default=None)
     of_vms = "network_redundancy.guest-service"
     if best == "lbfo-team" and topic != of_vms and _best_redundancy(advice, of_vms, site) == "set":
         return "set"

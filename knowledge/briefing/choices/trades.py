@@ -76,7 +76,7 @@ def trades_of(advice: Advice) -> Iterator[Trade]:
         if trade.topic == _TWO_LAYERS and hurried.issuperset(trade.workloads):
             limits = [replace(limit, findings=trade.findings) for limit in limits]
         elif trade.alternatives:
-            others += (own for own in split_by_recommendation(advice, trade) if own.alternatives)
+            others += (part for part in split_by_recommendation(advice, trade) if part.alternatives)
     yield from (*limits, *others)
 
 
@@ -182,7 +182,7 @@ def _was_not_copied_by_1_7(advice: Advice, site: str) -> bool:
 def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
     """Yield the trade of the sites that decline an off-site backup, but lose no system for good."""
     if sites := backups_lost_with_site(advice).sites_relying_on_replicas:
-        yield build_trade(advice, SITE_LOSS, facts=[("site", own) for own in sites], sites=sites)
+        yield build_trade(advice, SITE_LOSS, facts=[("site", site) for site in sites], sites=sites)
 
 
 def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:

@@ -35,8 +35,10 @@ def tried_options(advice: Advice, trade: Trade) -> list[Choice]:
     ]
     if trade.after_plan:
         later = {choice.id: choice for choice in tried_options(*trade.after_plan)}
-        if any(later[own.id].is_recommended for own in choices if own.id in later):
-            return [_advised_like(own, later.get(own.id, Choice(own.id))) for own in choices]
+        if any(later[choice.id].is_recommended for choice in choices if choice.id in later):
+            return [
+                _advised_like(choice, later.get(choice.id, Choice(choice.id))) for choice in choices
+            ]
         return choices
     return _with_requirements_put_first(advice, choices)
 
@@ -64,10 +66,10 @@ def _with_requirements_put_first(advice: Advice, choices: list[Choice]) -> list[
         if missed and _worsens_nothing(with_usual, with_other):
             reason = Recommendation(other.id, _REQUIREMENTS_FIRST, Circumstance.REQUIRED)
             return [
-                replace(own, is_recommended=True, reason=reason, needed_for=missed[0])
-                if own is other
-                else replace(own, is_recommended=False, is_acceptable=False, reason=None)
-                for own in choices
+                replace(option, is_recommended=True, reason=reason, needed_for=missed[0])
+                if option is other
+                else replace(option, is_recommended=False, is_acceptable=False, reason=None)
+                for option in choices
             ]
     return choices
 
@@ -85,7 +87,8 @@ def _advised_like(choice: Choice, later: Choice) -> Choice:
 def _worsens_nothing(before: Advice, after: Advice) -> bool:
     """Tell whether no requirement gets worse. One that can no longer be judged is not cured."""
     was, now = (
-        sum(not row.status.is_known for row in assessment_of(own).rows) for own in (before, after)
+        sum(not row.status.is_known for row in assessment_of(advice).rows)
+        for advice in (before, after)
     )
     return now <= was and not rows_made_worse(before, after)
 

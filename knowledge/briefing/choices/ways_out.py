@@ -63,7 +63,7 @@ def untried_ways_out(advice: Advice, decision: Refused | Missed) -> list[Choice]
     """
     obstacles = _obstacles_of(advice, decision, root_cause_obstacles(advice))
     places = places_in_design(advice.design)
-    obstacles.sort(key=lambda own: places.get((own.subject, own.name), 0))
+    obstacles.sort(key=lambda obstacle: places.get((obstacle.subject, obstacle.name), 0))
     first_changes = chain(
         _unblocked_clusters(advice, decision),
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
@@ -187,7 +187,11 @@ def _obstacles_of(
 ) -> list[Obstacle]:
     """Return the obstacles that a decision is about, and those that the design did not have."""
     known = set(obstacles_to_design(advice))
-    return [own for own in obstacles if decision.has_to_remove(own) or own not in known]
+    return [
+        obstacle
+        for obstacle in obstacles
+        if decision.has_to_remove(obstacle) or obstacle not in known
+    ]
 
 
 def completed_way(advice: Advice, decision: Refused | Missed, way: Choice) -> Choice | None:
@@ -229,7 +233,9 @@ def _missed_or_worse_row(advice: Advice, decision: Refused | Missed, trial: Advi
     missed = (row for row in assessment_of(trial).rows if row.status in MISSED)
     lifted = set(obstacles_to_design(advice)).difference(obstacles_to_design(trial))
     refused = {
-        own.name for own in lifted if own.subject == "workload" and not decision.is_about(own)
+        obstacle.name
+        for obstacle in lifted
+        if obstacle.subject == "workload" and not decision.is_about(obstacle)
     }
 
     def counts(row: Row) -> bool:
@@ -263,9 +269,9 @@ def _candidates(
     """Yield changes that may remove an obstacle, for all sites or workloads that have it."""
     decisions = {decision.id: decision for decision in advice.decisions}
     names = [
-        own.name
-        for own in among
-        if (own.subject, own.option) == (obstacle.subject, obstacle.option)
+        other_obstacle.name
+        for other_obstacle in among
+        if (other_obstacle.subject, other_obstacle.option) == (obstacle.subject, obstacle.option)
     ]
     if (refused := decisions.get(obstacle.decision)) is None:
         ways = (_declared_way(advice, obstacle.option, obstacle.subject, name) for name in names)

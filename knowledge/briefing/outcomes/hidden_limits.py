@@ -35,9 +35,9 @@ def limits_hidden_by_shared_rows(
         for row in section.rows
         for name in row.workloads
     ]
-    if all(own == _limit_of_cell(row.cell) for _, own, row in limits):
+    if all(limit == _limit_of_cell(row.cell) for _, limit, row in limits):
         return None
-    incidents = tuple(dict.fromkeys(incident for incident, own, _ in limits if own != Limit()))
+    incidents = tuple(dict.fromkeys(incident for incident, limit, _ in limits if limit != Limit()))
 
     def limits_of_workload(name: str) -> tuple[Limit, ...]:
         found = (recoveries(incident).get(name) for incident in incidents)

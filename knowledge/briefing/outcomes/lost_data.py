@@ -46,8 +46,9 @@ def workloads_partly_in_offsite_backup(blueprint: Blueprint, names: Iterable[str
     return [
         name
         for name in names
-        if (own := blueprint.workloads.get(name)) and blueprint.sites[own.site].backup.is_copied
-        if not offsite_backup_holding(blueprint, own)
+        if (workload := blueprint.workloads.get(name))
+        and blueprint.sites[workload.site].backup.is_copied
+        if not offsite_backup_holding(blueprint, workload)
     ]
 
 

@@ -118,7 +118,11 @@ def unmet_rows_without_redundant_ones(assessment: Assessment) -> list[Row]:
     ]
     short = {row.workload for row in missed if row.chain and row.status is Status.NOT_MET}
     obstacles = assessment.blueprint.obstacles
-    short -= {own.name for own in obstacles if own.subject == "workload" and own.kind != "none"}
+    short -= {
+        obstacle.name
+        for obstacle in obstacles
+        if obstacle.subject == "workload" and obstacle.kind != "none"
+    }
     return [row for row in missed if not row.is_refusal or row.workload not in short]
 
 

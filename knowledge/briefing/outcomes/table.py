@@ -101,7 +101,9 @@ def rows_grouped_by_result(recoveries: Iterable[Recovery]) -> Iterator[TableRow]
             loss=_figure_with_strictest_limit(cell.loss for cell in cells),
             standing=worst_standing(cell.standing for cell in cells),
         )
-        yield TableRow(workloads=tuple(own.workload for own in alike[result]), cell=shared)
+        yield TableRow(
+            workloads=tuple(recovery.workload for recovery in alike[result]), cell=shared
+        )
 
 
 def _cell_without_limits_unless_missed(cell: Cell) -> Cell:
@@ -122,7 +124,11 @@ def _cell_without_limits_unless_missed(cell: Cell) -> Cell:
 def _figure_with_strictest_limit(figures: Iterable[Figure]) -> Figure:
     return min(
         figures,
-        key=lambda own: (inf if own.limit is None else own.limit, own.standing.rank, own.is_preset),
+        key=lambda figure: (
+            inf if figure.limit is None else figure.limit,
+            figure.standing.rank,
+            figure.is_preset,
+        ),
     )
 
 

@@ -59,8 +59,16 @@ class _Stage(IntEnum):
 
 def causes_of(advice: Advice, *, without: Set[Hashable] = frozenset()) -> list[Refused | Missed]:
     """Return the causes in the order in which to fix them, apart from some problems."""
-    refused = {(own.subject, own.name) for own in obstacles_to_design(advice) if own not in without}
-    barred = {who: own for who, own in refused_options_by_subject(advice).items() if who in refused}
+    refused = {
+        (obstacle.subject, obstacle.name)
+        for obstacle in obstacles_to_design(advice)
+        if obstacle not in without
+    }
+    barred = {
+        who: options
+        for who, options in refused_options_by_subject(advice).items()
+        if who in refused
+    }
     sites = site_by_workload_refused_for_no_cluster(advice)
     of_refusals: dict[Barred, list[Remedy]] = {}
     others: list[tuple[Row, ...]] = []
@@ -84,7 +92,9 @@ def causes_of(advice: Advice, *, without: Set[Hashable] = frozenset()) -> list[R
         for refusal, names in group_by_key((what, name) for name, what in barred.items()).items()
     ]
     blueprint, places = assessment_of(advice).blueprint, places_in_design(advice.design)
-    causes += (missed_decision(advice, own) for own in _remedies_by_cause(blueprint, others))
+    causes += (
+        missed_decision(advice, remedies) for remedies in _remedies_by_cause(blueprint, others)
+    )
     return sorted(causes, key=partial(_place_in_plan, blueprint, places))
 
 
@@ -114,8 +124,8 @@ def _remedies_by_cause(
             (cause_of(behind[row] or row), row) for row in rows
         ).items()
     )
-    for own in group_by_key(remedies).values():
-        yield sorted(own, key=lambda remedy: remedy.cured_along)
+    for cause_remedies in group_by_key(remedies).values():
+        yield sorted(cause_remedies, key=lambda remedy: remedy.cured_along)
 
 
 def _cause_key_of_site_or_link(blueprint: Blueprint, row: Row) -> Hashable:
@@ -134,8 +144,12 @@ def _shortage_behind(blueprint: Blueprint, row: Row, shortages: Sequence[Row]) -
     measures = (Measure.MEMORY, Measure.DISK) if causes & LACK_OF_ROOM else (Measure.BANDWIDTH,)
     clusters = {vm.cluster for vm in blueprint.workloads[blamed_workload(row)].machines}
     return min(
-        (own for own in shortages if own.cluster in clusters and own.measure in measures),
-        key=lambda own: (own.event is not row.event, measures.index(own.measure)),
+        (
+            shortage
+            for shortage in shortages
+            if shortage.cluster in clusters and shortage.measure in measures
+        ),
+        key=lambda shortage: (shortage.event is not row.event, measures.index(shortage.measure)),
         default=None,
     )
 
@@ -314,8 +328,8 @@ def _remedies_to_mention(remedies: Sequence[Remedy]) -> tuple[Remedy, ...]:
     causes = [remedy for remedy in remedies if not remedy.cured_along]
     short_in_normal_operation = {
         (row.cluster, row.measure)
-        for own in causes
-        for row in own.rows
+        for remedy in causes
+        for row in remedy.rows
         if row.event is Event.NORMAL
     }
 
@@ -325,7 +339,7 @@ def _remedies_to_mention(remedies: Sequence[Remedy]) -> tuple[Remedy, ...]:
             and (row.cluster, row.measure) in short_in_normal_operation
         )
 
-    return tuple(own for own in causes if not follows_from_normal_shortage(own.rows[0]))
+    return tuple(remedy for remedy in causes if not follows_from_normal_shortage(remedy.rows[0]))
 
 
 def _facts_of_missed_rows(remedies: Sequence[Remedy]) -> list[object]:

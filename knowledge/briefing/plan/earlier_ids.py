@@ -68,10 +68,12 @@ def decision_behind_id(
     if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
         return None
     causes = causes_of(advice)
-    groups = [own.rows for cause in causes if isinstance(cause, Missed) for own in cause.remedies]
+    groups = [
+        remedy.rows for cause in causes if isinstance(cause, Missed) for remedy in cause.remedies
+    ]
     facts_by_row = {row: facts_of_missed_row(row) for rows in groups for row in rows}
     refusals = [cause for cause in causes if isinstance(cause, Refused)]
-    if unchanged := next((own for own in refusals if own.id == decision_id), None):
+    if unchanged := next((refusal for refusal in refusals if refusal.id == decision_id), None):
         return unchanged
     known_groups = [*_rows_of_likely_decisions(advice, listed, causes)]
 
@@ -174,7 +176,9 @@ def rows_behind_id(
     if len(bits) <= _MAX_ROWS_FOR_ALL_SETS:
         sets = chain(islice(sets, _LIKELY_BEFORE_ALL_SETS), subsets(_union(bits.values())))
         max_bytes *= 4  # enough for all sets, also beside the rows of a refusal
-    found = first_match(decision_id, lines, (always | own for own in chain(hints, sets)), max_bytes)
+    found = first_match(
+        decision_id, lines, (always | members for members in chain(hints, sets)), max_bytes
+    )
     return None if found is None else tuple(row for row, bit in bits.items() if bit & found)
 
 
@@ -238,8 +242,8 @@ def _classes_up_to_each_target(bits: Mapping[Row, int]) -> Iterator[tuple[str, i
     )
     for (event, measure), targets in by_requirement.items():
         members = 0
-        for target, own in group_by_key(sorted(targets)).items():
-            members |= _union(own)
+        for target, target_bits in group_by_key(sorted(targets)).items():
+            members |= _union(target_bits)
             yield "target", members
             if measure is Measure.RTO and target <= _TIGHT_RTO.get(event, 0):
                 yield "tight target", members

@@ -28,12 +28,12 @@ class Plan:
     @property
     def steps(self) -> tuple[Refused | Missed, ...]:
         """The decisions that have a recommended fix."""
-        return tuple(own for own in self.decisions if own.has_recommended_fix)
+        return tuple(decision for decision in self.decisions if decision.has_recommended_fix)
 
     @property
     def is_partial(self) -> bool:
         """Whether the budget ended before all causes were searched."""
-        return any(own.is_postponed for own in self.decisions)
+        return any(decision.is_postponed for decision in self.decisions)
 
 
 def is_folded(decision: Decision) -> bool:

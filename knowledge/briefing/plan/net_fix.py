@@ -134,7 +134,11 @@ class NetFix:
     @property
     def targets(self) -> list[NewFigure]:
         """The recovery targets that are relaxed."""
-        return [own for own in self.figures if is_recovery_target(own.point) and own.now > own.was]
+        return [
+            figure
+            for figure in self.figures
+            if is_recovery_target(figure.point) and figure.now > figure.was
+        ]
 
     @cached_property
     def platforms(self) -> list[Cluster]:
@@ -155,9 +159,9 @@ class NetFix:
     def _methods(self) -> Iterator[tuple[Event, Workload]]:
         asked = {(_EVENT_OF_WISH.get(at.question), at.label) for at in self._changed}
         asked.update(
-            (own.cure.method.row.event, own.cure.method.table.name)
-            for own in self.fix.remedies
-            if own.cure and own.cure.method
+            (remedy.cure.method.row.event, remedy.cure.method.table.name)
+            for remedy in self.fix.remedies
+            if remedy.cure and remedy.cure.method
         )
         rebuilt = {cluster.site for cluster in self.platforms}
         for event in (Event.HOST, Event.SITE):
@@ -280,5 +284,9 @@ class NetFix:
         """The worst downtime of those systems if the host cluster restarts them, if known."""
         recoveries = briefing_of(self.before).recoveries_by_workload(Incident.HOST)
         found = (recoveries.get(name) for name in self.added_guest_clusters)
-        restarts = (own.cell.outage.worst for own in found if own and own.own_way is Way.RESTART)
+        restarts = (
+            recovery.cell.outage.worst
+            for recovery in found
+            if recovery and recovery.own_way is Way.RESTART
+        )
         return max(filter(None, restarts), default=None)

@@ -51,16 +51,18 @@ class OpenFaults:
             else:
                 remedies += (replace(remedy, cured_along=True) for remedy in cured)
         decision = with_remedies(self._advice, cause, remedies)
-        findings = decision.findings.union(*(own.findings for own in settles))
+        findings = decision.findings.union(*(settled.findings for settled in settles))
         return replace(decision, settles=tuple(settles), findings=findings, record_id=record_id)
 
     def withhold(self, decision: Refused | Missed) -> None:
         """Keep the faults of a finished decision from all further ones."""
-        for own in (decision, *decision.settles):
+        for fault in (decision, *decision.settles):
             # A row that was raised after a step leaves today's row with that step.
-            self._take_rows(row for row in own.rows if row in self._rows.get(problem_key(row), ()))
-            if isinstance(own, Refused):
-                self._take_refusal(own)
+            self._take_rows(
+                row for row in fault.rows if row in self._rows.get(problem_key(row), ())
+            )
+            if isinstance(fault, Refused):
+                self._take_refusal(fault)
 
     def _as_raised_today(self, cause: Refused | Missed) -> Refused | Missed:
         """Return the open refusal that has the rows of a later miss, or else the cause itself."""
@@ -79,7 +81,11 @@ class OpenFaults:
 
     def _take_refusal(self, refusal: Refused) -> None:
         subjects = refusal.sites, refusal.workloads
-        self._refusals = [own for own in self._refusals if (own.sites, own.workloads) != subjects]
+        self._refusals = [
+            other_refusal
+            for other_refusal in self._refusals
+            if (other_refusal.sites, other_refusal.workloads) != subjects
+        ]
 
     def _take_rows(self, rows: Iterable[Row], *, or_as_raised: bool = False) -> tuple[Row, ...]:
         taken = []

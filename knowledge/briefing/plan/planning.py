@@ -73,7 +73,9 @@ def _find_plan(advice: Advice) -> Plan:
     earlier_ids = {key for key, reply in records.items() if not reply.covers}
     plan, looked_up = _plan_beside(advice, records, ()), dict[str, Refused | Missed | None]()
     # Leaving rows alone may regroup the others, so that a further id no longer matches.
-    while unmatched := earlier_ids.difference(looked_up, (own.id for own in plan.accepted)):
+    while unmatched := earlier_ids.difference(
+        looked_up, (decision.id for decision in plan.accepted)
+    ):
         found = {key: decision_for_unlisted_id(advice, key, plan) for key in sorted(unmatched)}
         looked_up |= found
         if any(found.values()):
@@ -128,7 +130,9 @@ def _first_search(draft: Advice) -> StepSearch:
 def _plan_from(search: StepSearch) -> Plan:
     advice = search.start
     fixes = {
-        place: own.best_fix for place, own in enumerate(search.found) if own.has_recommended_fix
+        place: decision.best_fix
+        for place, decision in enumerate(search.found)
+        if decision.has_recommended_fix
     }
     fixes = with_one_figure_for_each_part(fixes)
     fixes = without_needless_changes(advice, fixes, search.state)
@@ -146,7 +150,7 @@ def _plan_from(search: StepSearch) -> Plan:
             decisions.append(replace(faults.take(found), later_search=later))
         elif fix or not found.has_recommended_fix:
             decisions.append(_following(advice, faults.take(cause), decisions))
-    kept = tuple(_following(advice, own, decisions) for own in search.accepted)
+    kept = tuple(_following(advice, accepted, decisions) for accepted in search.accepted)
     return Plan(
         tuple(decisions),
         after=state,
@@ -161,7 +165,7 @@ def _following(
     """Return a decision whose fixes know the steps before them, and can follow those."""
     if not decision.fixes:
         return decision
-    steps = tuple(own for own in earlier if own.has_recommended_fix)
+    steps = tuple(step for step in earlier if step.has_recommended_fix)
     design = stated_design(steps[-1].best_fix.trial.after if steps else advice)
     fixes = (fix for fix in decision.fixes if fix.trial.difference.applied_to(design))
-    return replace(decision, fixes=tuple(replace(own, earlier_steps=steps) for own in fixes))
+    return replace(decision, fixes=tuple(replace(fix, earlier_steps=steps) for fix in fixes))

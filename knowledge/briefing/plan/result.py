@@ -31,7 +31,7 @@ def conditions_besides_plan(advice: Advice, plan: Plan) -> list[Condition]:
     """Return the conditions after the plan, apart from carrying out the plan itself."""
     today, found = briefing_of(advice).blueprint.planned, []
     for condition in briefing_of(plan.after).conditions:
-        changes = tuple(own for own in condition.changes if today.get(own.key) == own)
+        changes = tuple(change for change in condition.changes if today.get(change.key) == change)
         if changes or not condition.changes:
             found.append(replace(condition, changes=changes))
     return found
@@ -42,18 +42,18 @@ def answers_needed_by_plan(advice: Advice, plan: Plan) -> list[AnswerKey]:
     was, now = (
         dict.fromkeys(
             key
-            for row in briefing_of(own).assessment.rows
+            for row in briefing_of(state).assessment.rows
             if not row.status.is_known
             for key in row.missing
         )
-        for own in (advice, plan.after)
+        for state in (advice, plan.after)
     )
     return [key for key in now if key not in was]
 
 
 def objections_removed_by_plan(advice: Advice, after: Advice) -> list[Unfollowed]:
     """Return the discouraged wishes that the plan settles, so that its rows tell them."""
-    was, now = (briefing_of(own).blueprint.discouraged_wishes for own in (advice, after))
+    was, now = (briefing_of(state).blueprint.discouraged_wishes for state in (advice, after))
     wishes = (Unfollowed(*wish) for wish in was if wish not in now)
     return [wish for wish in wishes if wish.decision != "guest_layer"]  # two layers are always told
 
@@ -63,8 +63,8 @@ def leaves_only_accepted_misses(advice: Advice, plan: Plan) -> bool:
     accepted = {
         problem
         for decision in plan.accepted
-        for own in (decision, *decision.settles)
-        for problem in problems_covered(advice, own)
+        for fault in (decision, *decision.settles)
+        for problem in problems_covered(advice, fault)
     }
     left, rows = problems_of(plan.after), briefing_of(plan.after).assessment.rows
     return (
@@ -106,10 +106,15 @@ def _rows_with_later_cells(
     advice: Advice, plan: Plan, section: Section
 ) -> Iterator[tuple[TableRow, Cell | None]]:
     today = briefing_of(advice).recoveries_by_workload(section.incident)
-    later = {own.workload: own for own in _later_recoveries(advice, plan, section.incident)}
+    later = {
+        recovery.workload: recovery
+        for recovery in _later_recoveries(advice, plan, section.incident)
+    }
     for row in section.rows:
         alike = rows_grouped_by_result(later[name] for name in row.workloads if name in later)
-        parts: dict[tuple[str, ...], Cell | None] = {own.workloads: own.cell for own in alike}
+        parts: dict[tuple[str, ...], Cell | None] = {
+            later_row.workloads: later_row.cell for later_row in alike
+        }
         if gone := tuple(name for name in row.workloads if name not in later):
             parts[gone] = None
         for names, cell in parts.items():

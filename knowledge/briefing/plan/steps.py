@@ -233,7 +233,9 @@ class StepSearch:
         while first.best_fix.is_concession and isinstance(first, Missed):
             seen = self._left_alone.union(*map(self._problems_of, alike))
             causes = (
-                own for own in causes_of(after, without=seen) if missed_requirements_key(own) == key
+                cause
+                for cause in causes_of(after, without=seen)
+                if missed_requirements_key(cause) == key
             )
             cause = next(causes, None)
             cause = self._with_fixes(cause, after) if cause and self._is_affordable(cause) else None
@@ -247,14 +249,16 @@ class StepSearch:
         """Join causes whose fixes were found one after the other."""
         first, after = alike[0], alike[-1].best_fix.trial.after
         whole = with_remedies(
-            self.state, first, [remedy for own in alike for remedy in own.remedies]
+            self.state, first, [remedy for cause in alike for remedy in cause.remedies]
         )
-        fixes = [tried_fix(_joined([own.best_fix for own in alike]), whole, self.state, after)]
+        fixes = [tried_fix(_joined([cause.best_fix for cause in alike]), whole, self.state, after)]
         seconds = [cause.fixes[-1] for cause in alike if cause.fixes]
-        differ = any(second is not own.best_fix for second, own in zip(seconds, alike, strict=True))
+        differ = any(
+            second is not cause.best_fix for second, cause in zip(seconds, alike, strict=True)
+        )
         if differ and (other := advice_after_fixes(self.state, seconds)):
             fixes.append(tried_fix(_joined(seconds), whole, self.state, other))
-        complete = (own for own in fixes if own.trial.settled >= fixes[0].trial.settled)
+        complete = (fix for fix in fixes if fix.trial.settled >= fixes[0].trial.settled)
         return replace(whole, fixes=tuple(complete))
 
     def _take(self, cause: Refused | Missed) -> None:

@@ -20,16 +20,16 @@ class Additions(NamedTuple):
 
 def additions_to_existing_hosts(blueprint: Blueprint) -> Additions:
     """Return what existing hosts need for the replication that does not run today."""
-    copied = [own for own in blueprint.workloads.values() if own.copy]
-    running = [own for own in copied if running_copy(blueprint, own)]
-    added = [own for own in copied if not running_copy(blueprint, own)]
+    copied = [workload for workload in blueprint.workloads.values() if workload.copy]
+    running = [workload for workload in copied if running_copy(blueprint, workload)]
+    added = [workload for workload in copied if not running_copy(blueprint, workload)]
     brokers = _existing_replica_sites(blueprint, added) - _existing_replica_sites(
         blueprint, running
     )
     certified = _sites_with_certificates(blueprint, added) - _sites_with_certificates(
         blueprint, running
     )
-    ends = {own.name: _source_and_target(blueprint, own) for own in added}
+    ends = {workload.name: _source_and_target(blueprint, workload) for workload in added}
     return Additions(
         targets={
             name: target.site

@@ -26,7 +26,7 @@ def machines_of_rows(blueprint: Blueprint, rows: Iterable[Row]) -> MachineSet:
             if not row.machines:
                 whole.add(row.workload)
     return machine_set_from_names(
-        blueprint, {key: () if key in whole else own for key, own in names.items()}
+        blueprint, {key: () if key in whole else vm_names for key, vm_names in names.items()}
     )
 
 

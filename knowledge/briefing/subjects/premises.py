@@ -143,10 +143,10 @@ def farms_without_balancer(blueprint: Blueprint) -> list[str]:
     """Return the stateless workloads that share a load which nothing in the design balances."""
     return [
         name
-        for name, own in blueprint.workloads.items()
+        for name, workload in blueprint.workloads.items()
         if blueprint.entities[name].answers.get(SHARES_LOAD) == "yes"
-        if len(own.stated_members) > 1 and not own.stateful
-        if own.guest_layer == "nothing" and not needs_balancer(own)
+        if len(workload.stated_members) > 1 and not workload.stateful
+        if workload.guest_layer == "nothing" and not needs_balancer(workload)
     ]
 
 
@@ -161,7 +161,9 @@ def session_host_pools(blueprint: Blueprint) -> list[str]:
 
 def lists_connection_broker(blueprint: Blueprint) -> bool:
     """Tell whether a Remote Desktop Connection Broker is one of the workloads."""
-    return any(own.product == "remote-desktop-broker" for own in blueprint.workloads.values())
+    return any(
+        workload.product == "remote-desktop-broker" for workload in blueprint.workloads.values()
+    )
 
 
 def builds_new_platform(blueprint: Blueprint) -> bool:

@@ -95,7 +95,11 @@ def _without_assurance_sentence(cores: SqlCores, language: str) -> str:
         names = join_names_with_and(editions, language)
         return phrase("limits.without-assurance.uncounted", language, editions=names)
     parts = {"owned": cores.owned, "ordered": cores.ordered}
-    texts = {key: cores_by_edition_text(own, language) for key, own in parts.items() if own}
+    texts = {
+        key: cores_by_edition_text(by_edition, language)
+        for key, by_edition in parts.items()
+        if by_edition
+    }
     return phrase(f"limits.without-assurance.{'-and-'.join(texts)}", language, **texts)
 
 

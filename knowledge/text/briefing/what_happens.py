@@ -108,11 +108,11 @@ def whole_recovery_entry(cell: Cell | None, blueprint: Blueprint, language: str)
 def targets_text(cell: Cell, language: str) -> str:
     """Return the RTO and the RPO of a cell side by side, each marked if it is only assumed."""
     figures = cell.outage, cell.loss
-    if all(own.limit is None for own in figures):
+    if all(figure.limit is None for figure in figures):
         return _NO_FIGURE
     return " / ".join(
-        allowed_outage_and_loss_text([own.limit], language) + ("†" if own.is_preset else "")
-        for own in figures
+        allowed_outage_and_loss_text([figure.limit], language) + ("†" if figure.is_preset else "")
+        for figure in figures
     )
 
 

@@ -69,9 +69,11 @@ def _port_layout_text(blueprint: Blueprint, condition: Condition, language: str)
     texts = []
     for site in condition.sites if condition.proviso is Proviso.NETWORKS else ():
         ports = blueprint.clusters_at(site)[0].host.ports
-        for (kinds, how), count in Counter((own.networks, own.redundancy) for own in ports).items():
+        for (kinds, how), count in Counter(
+            (port.networks, port.redundancy) for port in ports
+        ).items():
             names = comma_list(
-                (phrase(f"settings.network.{own}", language) for own in kinds), language
+                (phrase(f"settings.network.{kind}", language) for kind in kinds), language
             )
             keys = (f"{area}option.network_redundancy.{how}" for area in ("settings.", ""))
             redundancy = first_existing_phrase(keys, language)

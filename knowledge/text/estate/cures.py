@@ -158,11 +158,15 @@ def _cure_instruction_sentence(
 ) -> str:
     clusters = blueprint_of(advice).clusters.values()
     stretched = {cluster.site for cluster in clusters if cluster.stretched}
-    changes = [own for own in cure.changes if own not in cure.relaxed_limits]
+    changes = [change for change in cure.changes if change not in cure.relaxed_limits]
     actions = [join_sites_instruction(cure.one_cluster, language)] if cure.one_cluster else []
     if cure.method:
         actions += instructions_for_changed_answers(
-            [own for own in cure.method.needs if not (cure.relaxes and is_recovery_target(own[0]))],
+            [
+                change
+                for change in cure.method.needs
+                if not (cure.relaxes and is_recovery_target(change[0]))
+            ],
             workload,
             language,
             stretched,

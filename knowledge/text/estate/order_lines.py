@@ -260,7 +260,11 @@ def _clusters_using_server_or_drive(blueprint: Blueprint, item: Item) -> list[Cl
     """Return the clusters that servers, drives or their capacity are for; empty for other items."""
     clusters = blueprint.clusters_at(item.site)
     if item.kind is Kind.HOST_CAPACITY:
-        return [own for own in clusters if {*host_numbers_as_item_details(own)} & {*item.details}]
+        return [
+            cluster
+            for cluster in clusters
+            if {*host_numbers_as_item_details(cluster)} & {*item.details}
+        ]
     if item.kind is Kind.DRIVE:
         drives = dict(item.details)["per-host"], item.size_gb
         return [
@@ -296,12 +300,12 @@ def _witness_specification_parts(blueprint: Blueprint, item: Item, language: str
         language,
     )
     witnesses = [
-        own for own in blueprint.parts_used_by_site(item.site) if own.kind is PartKind.WITNESS
+        part for part in blueprint.parts_used_by_site(item.site) if part.kind is PartKind.WITNESS
     ]
-    guests = [own for own in witnesses if not own.clusters]
+    guests = [witness for witness in witnesses if not witness.clusters]
     if purpose == "for-guests":
-        own = [part for part in guests if part.of == item.of]
-        names = [name for part in own or guests for name in part.workloads]
+        item_witnesses = [part for part in guests if part.of == item.of]
+        names = [name for part in item_witnesses or guests for name in part.workloads]
         whom = display_name_for_subjects(blueprint, names, language)
         yield phrase("order.detail.workload", language, value=whom)
     elif purpose != "for-hosts" or guests:

@@ -44,11 +44,13 @@ def drive_requirement_texts(
     blueprint: Blueprint, item: Item, clusters: Sequence[Cluster], language: str
 ) -> Iterator[str]:
     """Yield what the drives of an item must offer; ``clusters`` are those that it is for."""
-    is_for_pool = item.of == "s2d" or any(own.storage.kind == "s2d" for own in clusters)
+    is_for_pool = item.of == "s2d" or any(cluster.storage.kind == "s2d" for cluster in clusters)
     if item.kind is Kind.SMALL_SERVER:
         yield phrase("order.spec.mirrored-drives", language, **guidance()[SMALL_DEVICES].values)
     elif item.kind is Kind.STORAGE_SYSTEM:
-        if any(runs_storage_replica(blueprint, own) for own in blueprint.clusters_at(item.site)):
+        if any(
+            runs_storage_replica(blueprint, cluster) for cluster in blueprint.clusters_at(item.site)
+        ):
             yield phrase("order.spec.replica-logs", language)
     elif item.kind is Kind.SERVER and is_for_pool:
         yield phrase("order.spec.pass-through", language)

@@ -86,8 +86,11 @@ class FixWriter:
         """Yield a sentence for each requirement that is lowered."""
         yield from narrowing_warnings(self.net.narrowed_sites, self.language)
         alike = group_by_key(
-            ((own.point.question, own.was, own.now, self._method_for_target(own)), own.point)
-            for own in self.net.targets
+            (
+                (target.point.question, target.was, target.now, self._method_for_target(target)),
+                target.point,
+            )
+            for target in self.net.targets
         )
         for (question, was, now, method), points in alike.items():
             yield self._say(
@@ -101,15 +104,15 @@ class FixWriter:
     def actions(self) -> Iterator[str]:
         """Yield a sentence for each thing to buy, build or set, and last the room that it takes."""
         sizes = self._sizes()
-        room = [own for own in sizes if own.point.question in _OF_CAPACITY]
-        work = [*self._work([own for own in sizes if own not in room])]
+        room = [size for size in sizes if size.point.question in _OF_CAPACITY]
+        work = [*self._work([size for size in sizes if size not in room])]
         yield from work
         if work and room:
             yield self._say("takes-room")
         yield from self._size_sentences(room)
 
     def _size_sentences(self, sizes: Iterable[NewFigure]) -> Iterator[str]:
-        alike = group_by_key(((own.point.question, own.was, own.now), own) for own in sizes)
+        alike = group_by_key(((size.point.question, size.was, size.now), size) for size in sizes)
         return map(self._size_sentence, alike.values())
 
     def _work(self, sizes: Iterable[NewFigure]) -> Iterator[str]:
@@ -224,17 +227,19 @@ class FixWriter:
 
     def _owners(self, points: Sequence[Point]) -> str:
         if points[0].entity == "link":
-            links = (join_names_with_and(own.names, self.language) for own in points)
+            links = (join_names_with_and(point.names, self.language) for point in points)
             return join_phrases_for_table_cell(links, self.language)
-        names = (own.label for own in points)
+        names = (point.label for point in points)
         return display_name_for_subjects(self.net.new, names, self.language, points[0].entity)
 
     def _sizes(self) -> list[NewFigure]:
         worded = wording_catalogue()
-        return [own for own in self.net.figures if f"plan.size.{own.point.question}" in worded]
+        return [
+            figure for figure in self.net.figures if f"plan.size.{figure.point.question}" in worded
+        ]
 
     def _other_answers(self) -> list[Change]:
-        told = {own.point for own in (*self._sizes(), *self.net.targets)}
+        told = {figure.point for figure in (*self._sizes(), *self.net.targets)}
         told.update(point for point, _ in self._new_releases())
         return [change for change in self.net.answers if change[0] not in told]
 
@@ -243,14 +248,16 @@ class FixWriter:
         if roles := [at for at, _ in changes if at.question == ROLE_WISH and at.label in names]:
             changes = [change for change in changes if change[0] not in roles]
             yield self._say("clustered-role", who=self._owners(roles))
-        stretched = {own.site for own in new.clusters.values() if own.stretched}
+        stretched = {cluster.site for cluster in new.clusters.values() if cluster.stretched}
         actions = instructions_for_changed_answers(
             changes, "", self.language, stretched, self._systems, new.workloads
         )
         yield from map(self._sentence, actions)
 
     def _durations(self, was: int, now: int) -> str:
-        (amount, *unit), (_, *later) = (format_duration_for_file(own).split() for own in (was, now))
+        (amount, *unit), (_, *later) = (
+            format_duration_for_file(duration).split() for duration in (was, now)
+        )
         first = amount if unit == later or not was else duration_text(was, self.language)
         return f"{first} → {duration_text(now, self.language)}"
 
@@ -263,12 +270,16 @@ class FixWriter:
             old, new = (disk_space.terabytes_if_round_figure(gb) for gb in (was, now))
             sold = f" ({new} TB)" if new else ""
             change = f"{old} → {new} TB" if old and new else f"{change} GB{sold}"
-        sites = {own.point.label for own in alike}
-        count = sum(own.hosts or 0 for own in self.net.new.clusters.values() if own.site in sites)
+        sites = {size.point.label for size in alike}
+        count = sum(
+            cluster.hosts or 0
+            for cluster in self.net.new.clusters.values()
+            if cluster.site in sites
+        )
         hosts = first_existing_phrase(
             (f"plan.hosts.{count}", "plan.hosts"), self.language, count=count
         )
-        who = self._owners([own.point for own in alike])
+        who = self._owners([size.point for size in alike])
         return self._say(f"size.{question.id}", who=who, hosts=hosts, change=change)
 
     def _platform_sentences(self) -> Iterator[str]:
@@ -289,8 +300,10 @@ class FixWriter:
 
     def _method_for_target(self, target: NewFigure) -> str:
         """Return the method that meets a relaxed target for a disaster, named only once."""
-        targets = (own for own in self.net.targets if own.point.names == target.point.names)
-        last = [own for own in targets if own.point.question.startswith("disaster.")][-1:]
+        targets = (
+            figure for figure in self.net.targets if figure.point.names == target.point.names
+        )
+        last = [figure for figure in targets if figure.point.question.startswith("disaster.")][-1:]
         workload = self.net.new.workloads.get(target.point.label)
         if self.net.fix.tried and target in last and workload:
             return chosen_method(workload, Event.SITE) and self._method_name(Event.SITE, workload)
@@ -308,9 +321,12 @@ class FixWriter:
             told.update((Event.HOST, name) for name in single)
             yield self._say("single-vm", who=self._systems(single))
         alike = group_by_key(
-            ((event, self._method_name(event, own), self._recovery_site(event, own)), own.name)
-            for event, own in net.methods
-            if (event, own.name) not in told
+            (
+                (event, self._method_name(event, workload), self._recovery_site(event, workload)),
+                workload.name,
+            )
+            for event, workload in net.methods
+            if (event, workload.name) not in told
         )
         for (event, method, site), names in alike.items():
             key = "protect.at" if site else f"protect.{event}"

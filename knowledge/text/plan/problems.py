@@ -198,7 +198,9 @@ def _shortage_sentence(evidence: Evidence, language: str) -> str:
     elif not evidence.is_plainly_short:
         return ""
     if row.measure is Measure.RETENTION:
-        has, needs = (duration_text(int(own), language) for own in (row.achieved[0], row.required))
+        has, needs = (
+            duration_text(int(duration), language) for duration in (row.achieved[0], row.required)
+        )
         whom = subject_names_of_rows(evidence.rows, blueprint, language)
     elif row.measure is Measure.DISK and not row.is_short_of_total_disk_space:
         return ""

@@ -119,13 +119,13 @@ def consequence_entries(
     """
     blueprint = blueprint_of(effect.after)
     recoveries = [
-        own
-        for own in effect.recoveries
-        if not (note and (own.only_saves_data or own.cell.loses_all_data))
+        recovery
+        for recovery in effect.recoveries
+        if not (note and (recovery.only_saves_data or recovery.cell.loses_all_data))
     ]
     if not recoveries:
         yield note
-    yield from (_recovery_entry(own, blueprint, language) for own in recoveries)
+    yield from (_recovery_entry(recovery, blueprint, language) for recovery in recoveries)
     for site in effect.rebuilt_sites:
         cluster = blueprint.clusters_at(site)[0]
         key = f"storage.{cluster.storage.kind}" if cluster.clustered else "standalone.uncounted"

@@ -319,11 +319,15 @@ def _site_and_platform_label_per_cluster(
     blueprint: Blueprint, sites: set[str], language: str
 ) -> Iterator[tuple[str, str]]:
     for cluster in (cluster for cluster in blueprint.clusters.values() if cluster.site in sites):
-        count = sum(own.clustered for own in blueprint.clusters_at(cluster.site))
+        count = sum(neighbour.clustered for neighbour in blueprint.clusters_at(cluster.site))
         kind = "clusters" if count > 1 else "cluster"
         storage = cluster.storage
         if not cluster.clustered:
-            lone = (own.hosts for own in blueprint.clusters_at(cluster.site) if not own.clustered)
+            lone = (
+                neighbour.hosts
+                for neighbour in blueprint.clusters_at(cluster.site)
+                if not neighbour.clustered
+            )
             kind = "single" if [*lone] == [1] else "standalone"
         elif cluster.stretched:
             by_hosts = storage.is_replicated_by_hosts

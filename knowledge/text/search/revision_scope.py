@@ -52,14 +52,19 @@ class ScopeChanges(RevisionWording):
 
     def _renamings(self) -> Iterator[Change]:
         """Yield a row for each new name. Only a site's is an edit, since it names the clusters."""
-        for own in self.revision.name_changes.renamed:
-            if own.subject == "site" or self.revision.after.design.workload(own.now).has_typed_name:
+        for renaming in self.revision.name_changes.renamed:
+            if (
+                renaming.subject == "site"
+                or self.revision.after.design.workload(renaming.now).has_typed_name
+            ):
                 yield Change(
-                    self._revision_phrase(f"name.{own.subject}"),
-                    own.was,
-                    own.now,
-                    brief=self._revision_phrase("brief.renamed", was=own.was, now=own.now),
-                    affects_approval=own.subject == "site",
+                    self._revision_phrase(f"name.{renaming.subject}"),
+                    renaming.was,
+                    renaming.now,
+                    brief=self._revision_phrase(
+                        "brief.renamed", was=renaming.was, now=renaming.now
+                    ),
+                    affects_approval=renaming.subject == "site",
                 )
 
     def _site_list_change(self) -> Iterator[Change]:

@@ -64,7 +64,7 @@ _LEADING = ("platform", "host_storage", "pair", "second_copy", "witness", "guest
 
 
 def _causes_affecting_approval(changes: dict[str, list[Change]]) -> set[str]:
-    rows = (row for own in changes.values() for row in own if row.affects_approval)
+    rows = (row for kind_rows in changes.values() for row in kind_rows if row.affects_approval)
     return {cause for row in rows for cause in row.causes}
 
 

@@ -28,14 +28,14 @@ def sizing_comparison_table(
         name = sizing_basis_label(sizing.basis, language)
         head.append(phrase("sizing.chosen", language, name=name) if sizing.chosen else name)
     cells = {
-        "hosts": [_format_count_or_empty(own.hosts) for own in sizings],
-        "cores": [_format_count_or_empty(own.cores) for own in sizings],
+        "hosts": [_format_count_or_empty(sizing.hosts) for sizing in sizings],
+        "cores": [_format_count_or_empty(sizing.cores) for sizing in sizings],
         "licences": [
-            " + ".join(f"{name.title()} {count:,}" for name, count in own.licences.items())
-            for own in sizings
+            " + ".join(f"{name.title()} {count:,}" for name, count in sizing.licences.items())
+            for sizing in sizings
         ],
-        "volumes": [_format_terabytes_or_empty(own.volume_bytes) for own in sizings],
-        "drives": [_format_terabytes_or_empty(own.drive_bytes) for own in sizings],
+        "volumes": [_format_terabytes_or_empty(sizing.volume_bytes) for sizing in sizings],
+        "drives": [_format_terabytes_or_empty(sizing.drive_bytes) for sizing in sizings],
         "status": [
             standing_label(briefing_of(sizing.advice).overall_status, language)
             for sizing in sizings
