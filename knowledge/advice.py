@@ -313,7 +313,7 @@ class Advice:
     @cached_property
     def _taken_answers(self) -> frozenset[tuple[str, tuple[str, ...], str]]:
         taken = answers_taken_from_advisor(self.design)
-        return frozenset((own.entity, own.names, own.question) for own in taken)
+        return frozenset((answer.entity, answer.names, answer.question) for answer in taken)
 
     def of_cluster(self, name: str) -> Advice:
         """Return the advice whose site decisions are made for the named cluster.

@@ -37,7 +37,7 @@ def copy_without_evaluating_lazy_fields(value: _T) -> _T:
     The dataclass must not have slots.
     """
     kind: Any = type(value)
-    copy: _T = kind(**{own.name: vars(value)[own.name] for own in fields(kind) if own.init})
+    copy: _T = kind(**{field.name: vars(value)[field.name] for field in fields(kind) if field.init})
     return copy
 
 

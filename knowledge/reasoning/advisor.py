@@ -70,7 +70,9 @@ def infer(
     """Return the advice like ``advise``, but with the given stage runners, as benchmarks need."""
     known = [advice for advice in earlier if advice is not None]
     advice = _run_stages_and_assemble_advice(design, as_of, by, known)
-    of_clusters = [*{id(own): own for old in known[:1] for own in old.clusters.values()}.values()]
+    of_clusters = [
+        *{id(cluster): cluster for old in known[:1] for cluster in old.clusters.values()}.values()
+    ]
     sites = {}
     for site, names in cluster_names_by_site(design).items():
         if plan := cluster_plan_of_site(design, site):

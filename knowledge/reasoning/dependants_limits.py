@@ -83,17 +83,17 @@ def _data_providers_by_workload(
     These are the named providers except infrastructure. A workload that may need a database but
     names none also gets the likely SQL Server.
     """
-    products = {name: own["product"].value for name, own in answers.items()}
+    products = {name: resolved["product"].value for name, resolved in answers.items()}
     holders = {
         name: [other for other in providers if not has_trait(products[other], Trait.INFRASTRUCTURE)]
         for name, providers in listed.items()
     }
     servers = [workload for workload in design.workloads if products[workload.name] == _SQL_SERVER]
     below = with_transitive_dependencies(listed, (server.name for server in servers))
-    for name, own in answers.items() if servers else ():
+    for name, resolved in answers.items() if servers else ():
         is_named = any(products[provider] == _SQL_SERVER for provider in listed.get(name, ()))
         product = products[name]
-        may_need = product == UNKNOWN or needs_database(product, own["deployment"].value)
+        may_need = product == UNKNOWN or needs_database(product, resolved["deployment"].value)
         if may_need and not (is_named or name in below):
             assumed = servers_assumed_as_dependencies(design, design.workload(name), servers)
             holders[name] = [*holders.get(name, ()), *assumed]

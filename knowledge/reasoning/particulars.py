@@ -38,18 +38,18 @@ def particulars_by_workload(
     """Return the particulars of the workloads that have any."""
     found = {}
     for workload in design.workloads:
-        own = workloads[workload.name]
-        if (site := sites.get(str(own["site"].value))) is None:
+        resolved = workloads[workload.name]
+        if (site := sites.get(str(resolved["site"].value))) is None:
             continue
-        has_leases = has_trait(own["product"].value, Trait.LEASES)
-        is_left = has_leases and _follows_tier_to_azure(design, workload, own, site)
+        has_leases = has_trait(resolved["product"].value, Trait.LEASES)
+        is_left = has_leases and _follows_tier_to_azure(design, workload, resolved, site)
         particulars = Particulars(
-            waived_rpos=_inherited_rpos(design, workload, own) if has_leases else (),
+            waived_rpos=_inherited_rpos(design, workload, resolved) if has_leases else (),
             is_left_to_azure=is_left,
-            is_only_host_left_to_azure=is_left and _needs_azure_after_host_failure(own, site),
-            may_bring_vm_version=own["second_copy.site"].value != "none"
+            is_only_host_left_to_azure=is_left and _needs_azure_after_host_failure(resolved, site),
+            may_bring_vm_version=resolved["second_copy.site"].value != "none"
             and _may_come_from_hyper_v(workload, site),
-            running_controllers=_count_running_controllers(workload, own),
+            running_controllers=_count_running_controllers(workload, resolved),
         )
         if particulars != Particulars():
             found[workload.name] = particulars
@@ -64,33 +64,33 @@ def _count_running_controllers(workload: Entity, answers: _Resolved) -> int | No
     return running + max(0, unlisted)
 
 
-def _inherited_rpos(design: Design, workload: Entity, own: _Resolved) -> tuple[str, ...]:
+def _inherited_rpos(design: Design, workload: Entity, resolved: _Resolved) -> tuple[str, ...]:
     return tuple(
         key
         for key in _FAILOVER_RPOS
-        if isinstance(own[key].value, int) and own[key].value != NO_LIMIT
+        if isinstance(resolved[key].value, int) and resolved[key].value != NO_LIMIT
         if is_inherited(design, workload, key)
     )
 
 
 def _follows_tier_to_azure(
-    design: Design, workload: Entity, own: _Resolved, site: _Resolved
+    design: Design, workload: Entity, resolved: _Resolved, site: _Resolved
 ) -> bool:
     """Tell whether nothing but its tier would put a workload into Site Recovery."""
-    targets = LIMITS if _needs_azure_after_host_failure(own, site) else DISASTER_LIMITS
+    targets = LIMITS if _needs_azure_after_host_failure(resolved, site) else DISASTER_LIMITS
     limits = [key for key in targets if workload.answers.get(key, NO_LIMIT) != NO_LIMIT]
     return (
-        own[SURVIVE_SITE].value == site["offsite.azure"].value == "yes"
+        resolved[SURVIVE_SITE].value == site["offsite.azure"].value == "yes"
         and all(is_inherited(design, workload, key) for key in limits)
         and any(is_inherited(design, workload, key) for key in (SURVIVE_SITE, *DISASTER_LIMITS))
-        and own["second_copy.site"].value == own["wishes.second_copy"].value == "none"
+        and resolved["second_copy.site"].value == resolved["wishes.second_copy"].value == "none"
         and site["witness.two_places"].value != "yes"
         and all(override.decision != "second_copy" for override in workload.overrides)
     )
 
 
-def _needs_azure_after_host_failure(own: _Resolved, site: _Resolved) -> bool:
-    return site["host_count"].value == 1 and own["survive.host"].value == "yes"
+def _needs_azure_after_host_failure(resolved: _Resolved, site: _Resolved) -> bool:
+    return site["host_count"].value == 1 and resolved["survive.host"].value == "yes"
 
 
 def _may_come_from_hyper_v(workload: Entity, site: _Resolved) -> bool:

@@ -212,8 +212,8 @@ def _workloads_copied_to_single_host(
     """Return the workloads whose copies go to one host of a site with several clusters."""
     return frozenset(
         name
-        for name, own in workloads.items()
-        if len(plan := plans.get(target := str(own["second_copy.site"].value), ())) > 1
+        for name, resolved in workloads.items()
+        if len(plan := plans.get(target := str(resolved["second_copy.site"].value), ())) > 1
         if is_copied_to_single_host(design, design.workload(name), target, plan)
     )
 
@@ -265,8 +265,8 @@ def _resolve_answers_of_all_workloads(
         question.default_from for question in questions("workload") if question.default_from
     ]
     surroundings = {
-        name: {question: own[question].value for question in inherited_questions}
-        for name, own in sites.items()
+        name: {question: resolved[question].value for question in inherited_questions}
+        for name, resolved in sites.items()
     }
     for home in design.sites:
         # guests that are assumed to run the release of their hosts are not upgraded with them
@@ -420,10 +420,10 @@ def date_fact(as_of: str) -> Fact:
 
 def other_site_for_second_copy(answers: Answers, workload: str) -> str:
     """Return the other site named for a workload's second copy; empty if none is named."""
-    own = answers.workloads[workload]
-    named = str(own["second_copy.site"].value)
+    resolved = answers.workloads[workload]
+    named = str(resolved["second_copy.site"].value)
     # the loader refuses the workload's own site; whoever builds a design otherwise gets none
-    return "" if named in ("none", UNKNOWN, str(own["site"].value)) else named
+    return "" if named in ("none", UNKNOWN, str(resolved["site"].value)) else named
 
 
 def override_facts(overrides: Iterable[Override], entity: str) -> Iterator[Fact]:

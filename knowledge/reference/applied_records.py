@@ -52,7 +52,11 @@ def non_rule_use_by_record() -> Mapping[str, str]:
     of_plan |= {product.upgraded_on_new_vms or "" for product in products_by_id().values()} - {""}
     trades = trades_by_topic().values()
     return {
-        **{own.record: RECOMMENDATIONS for trade in trades for own in trade.recommendations},
+        **{
+            recommendation.record: RECOMMENDATIONS
+            for trade in trades
+            for recommendation in trade.recommendations
+        },
         **dict.fromkeys(sorted(of_plan), RECOMMENDATIONS),
         **dict.fromkeys(cited, VARIANTS),
         **dict.fromkeys((*records_used_by_calculations(), _ROLLBACK), CALCULATION),

@@ -162,7 +162,10 @@ def _search_texts_of_record(record: Guidance, keywords: list[str]) -> tuple[str,
     groups = (
         record.text.values(),
         (record.id, *record.seed, *keywords),
-        (*topic_title(record.topic).values(), *(name for own in named for name in own.values())),
+        (
+            *topic_title(record.topic).values(),
+            *(name for translations in named for name in translations.values()),
+        ),
         (*record.reasoning.values(), *(sources()[cited.source].title for cited in record.sources)),
     )
     statement, *others = (f" {_normalize_search_text('; '.join(group))} " for group in groups)

@@ -42,34 +42,39 @@ def closest_targets(advice: Advice, row: Row) -> list[ClosestTargets]:
     table = method_table_on_whole_design(advice, row.workload, TRIAL_SITE)
     targets = _rto_and_rpo_rows_of_same_event(advice, row)
     found = []
-    for method in (table.row_on_own_merits(row.event, own) for own in OFFERED[row.event]):
+    for method in (
+        table.row_on_own_merits(row.event, method_id) for method_id in OFFERED[row.event]
+    ):
         if method.workload is None or method.remote_first:
             continue
         limits = dict(_limits_met_by(method))
-        if any(own.measure not in limits for own in targets):
+        if any(target.measure not in limits for target in targets):
             continue
-        missed = [own for own in targets if limits[own.measure] > (own.required or 0)]
-        gives_up_more = any(own.status.is_met for own in missed)
+        missed = [target for target in targets if limits[target.measure] > (target.required or 0)]
+        gives_up_more = any(target.status.is_met for target in missed)
         if missed and not (gives_up_more or facts_presumed(advice, method.advice)):
-            relaxed = tuple(change_relaxing_limit(own, limits[own.measure]) for own in missed)
+            relaxed = tuple(
+                change_relaxing_limit(target, limits[target.measure]) for target in missed
+            )
             limit = max(limits[row.measure], row.required or 0)
             found.append(ClosestTargets(method, limit, relaxed))
     return sorted(
         found,
-        key=lambda own: (
-            own.limit,
-            sum(int(seconds) for _, seconds in own.relaxed),
-            not own.method.chosen,
-            own.method.change_effort,
+        key=lambda closest: (
+            closest.limit,
+            sum(int(seconds) for _, seconds in closest.relaxed),
+            not closest.method.chosen,
+            closest.method.change_effort,
         ),
     )
 
 
 def _rto_and_rpo_rows_of_same_event(advice: Advice, row: Row) -> list[Row]:
     return [
-        own
-        for own in assessment_of(advice).rows
-        if (own.workload, own.event) == (row.workload, row.event) and own.measure in _LIMITS
+        other_row
+        for other_row in assessment_of(advice).rows
+        if (other_row.workload, other_row.event) == (row.workload, row.event)
+        and other_row.measure in _LIMITS
     ]
 
 

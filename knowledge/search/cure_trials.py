@@ -60,7 +60,9 @@ class Cure:
     @property
     def relaxed_limits(self) -> tuple[Change, ...]:
         """The changes that loosen an RTO or RPO."""
-        return tuple(own for own in self.changes if self.relaxes and is_recovery_target(own[0]))
+        return tuple(
+            change for change in self.changes if self.relaxes and is_recovery_target(change[0])
+        )
 
     @property
     def is_concession(self) -> bool:
@@ -95,7 +97,7 @@ def is_sound_for_directory(advice: Advice, row: Row, trial: Advice) -> bool:
     """Tell whether a trial adds no VM or storage copy for the RPO of domain controllers."""
     if not is_directory_rpo(advice, row):
         return True
-    was, now = (blueprint_of(own).workloads.get(row.workload) for own in (advice, trial))
+    was, now = (blueprint_of(compared).workloads.get(row.workload) for compared in (advice, trial))
     if not (now and now.copy and now.copy.kind_entry.copies_whole_machines):
         return True
     return bool(was and was.copy and was.copy.kind == now.copy.kind)

@@ -96,13 +96,13 @@ def _cure_by_second_host(advice: Advice, row: Row) -> Cure | None:
 
 def rival_cures(advice: Advice, rows: Sequence[Row]) -> Iterator[Cure]:
     """Yield a few changes of sites and links, besides the rows' own cures, that cure them all."""
-    own = [dict(cure.changes) for row in rows if (cure := cure_for_row(advice, row))]
+    own_changes = [dict(cure.changes) for row in rows if (cure := cure_for_row(advice, row))]
     candidates = {
         tuple(changes.items())
         for row in rows
         for changes in allowed_candidate_changes(advice, row)
         if all(point.entity != "workload" for point in changes)
-        if not any(changes.keys() <= tried.keys() for tried in own)
+        if not any(changes.keys() <= tried.keys() for tried in own_changes)
     }
     goals, places = [Goal(advice, row, ROW_KEY) for row in rows], places_in_design(advice.design)
 
@@ -155,9 +155,12 @@ def _smallest_concessions(
     limit, cures = achievable_limit(row), []
     if limit and limit > (row.required or 0):
         cures.append(_cure_by_relaxing_limit(advice, row, limit))
-    best = min((_limit_after(row, own) for own in (*found, *cures) if own.relaxes), default=inf)
-    closer = [own for own in closest_targets(advice, row) if own.limit < best]
-    tried = (_cure_at_closest_targets(advice, row, own, is_sound) for own in closer[:_MAX_METHODS])
+    best = min((_limit_after(row, cure) for cure in (*found, *cures) if cure.relaxes), default=inf)
+    closer = [targets for targets in closest_targets(advice, row) if targets.limit < best]
+    tried = (
+        _cure_at_closest_targets(advice, row, targets, is_sound)
+        for targets in closer[:_MAX_METHODS]
+    )
     return [*cures, *islice(filter(None, tried), 1)]
 
 

@@ -37,7 +37,7 @@ class Difference:
     def without(self, points: Collection[Point]) -> Difference:
         """Return the difference without some of its answers."""
         return replace(
-            self, answers={at: own for at, own in self.answers.items() if at not in points}
+            self, answers={at: answer for at, answer in self.answers.items() if at not in points}
         )
 
     def applied_to(self, design: Design) -> Design | None:
@@ -46,8 +46,11 @@ class Difference:
         workloads = _with_added_and_removed(
             design.workloads, self.before.workloads, self.after.workloads
         )
-        names = {"site": {own.name for own in sites}, "workload": {own.name for own in workloads}}
-        links = {own.name: own for own in design.links if names["site"].issuperset(own.between)}
+        names = {
+            "site": {site.name for site in sites},
+            "workload": {workload.name for workload in workloads},
+        }
+        links = {link.name: link for link in design.links if names["site"].issuperset(link.between)}
         by_owner: dict[tuple[str, str], dict[str, NewAnswer]] = {}
         for point, new in self.answers.items():
             if not names.get(point.entity, names["site"]).issuperset(point.names):
@@ -58,7 +61,7 @@ class Difference:
         earlier, later = owners_by_address(self.before), owners_by_address(self.after)
 
         def changed(kind: str, entity: Entity) -> Entity:
-            was, now = (own.get((kind, (entity.name,))) for own in (earlier, later))
+            was, now = (owners.get((kind, (entity.name,))) for owners in (earlier, later))
             if not (isinstance(was, Entity) and isinstance(now, Entity)) or was == now:
                 return entity
             answered = _with_answers(entity, by_owner.get((kind, entity.name), {}))
@@ -71,38 +74,41 @@ class Difference:
             ).answers,
             sites=tuple(changed("site", site) for site in sites),
             links=tuple(
-                _with_answers(own, by_owner.get(("link", own.name), {})) for own in links.values()
+                _with_answers(link, by_owner.get(("link", link.name), {}))
+                for link in links.values()
             ),
             workloads=tuple(changed("workload", workload) for workload in workloads),
             own_words=self._with_held_proposals(design.own_words),
         )
-        absent = {own.name for own in (*self.before.sites, *design.sites)} - names["site"]
+        absent = {site.name for site in (*self.before.sites, *design.sites)} - names["site"]
         is_whole = not any(
-            result.workloads_at(own) or result.workloads_copied_to(own) for own in absent
+            result.workloads_at(name) or result.workloads_copied_to(name) for name in absent
         )
         return result if is_whole else None
 
     def _with_held_proposals(self, words: OwnWords) -> OwnWords:
         was, now = (
-            dict.fromkeys(own for reply in design.own_words.replies.values() for own in reply.held)
+            dict.fromkeys(
+                answer for reply in design.own_words.replies.values() for answer in reply.held
+            )
             for design in (self.before, self.after)
         )
-        words = words.holding_only(lambda own: own in now or own not in was)
-        if not (new := [own for own in now if own not in was]):
+        words = words.holding_only(lambda answer: answer in now or answer not in was)
+        if not (new := [answer for answer in now if answer not in was]):
             return words
         held = (*words.replies.get(PENDING, Reply()).held, *new)
         return words.with_reply(PENDING, Reply(choice=PENDING, held=held))
 
     def with_site_named(self, old: str, new: str) -> Difference:
         """Return the difference with another name for a site that a fix has added."""
-        before, after = (_with_site_named(own, old, new) for own in (self.before, self.after))
+        before, after = (_with_site_named(design, old, new) for design in (self.before, self.after))
         answers = {
             replace(at, names=_names_with_site_named(at.entity, at.names, old, new)): (
-                own._replace(value=new)
-                if own.value == old and at.question_definition.kind == "site"
-                else own
+                answer._replace(value=new)
+                if answer.value == old and at.question_definition.kind == "site"
+                else answer
             )
-            for at, own in self.answers.items()
+            for at, answer in self.answers.items()
         }
         return Difference(answers, before, after)
 
@@ -126,9 +132,9 @@ def difference_between(before: Design, after: Design) -> Difference:
 def _with_added_and_removed(
     present: Sequence[Entity], before: Sequence[Entity], after: Sequence[Entity]
 ) -> list[Entity]:
-    had, has = ({own.name for own in entities} for entities in (before, after))
-    result = [own for own in present if own.name in has or own.name not in had]
-    known = had.union(own.name for own in present)
+    had, has = ({entity.name for entity in entities} for entities in (before, after))
+    result = [entity for entity in present if entity.name in has or entity.name not in had]
+    known = had.union(entity.name for entity in present)
     for position, entity in enumerate(after):
         if entity.name not in known:
             result.insert(position, entity)
@@ -176,18 +182,18 @@ def _with_site_named(design: Design, old: str, new: str) -> Design:
     pending = design.own_words.replies.get(PENDING, Reply())
     held = (
         replace(
-            own,
-            names=_names_with_site_named(own.entity, own.names, old, new),
-            value=named(own.value),
+            answer,
+            names=_names_with_site_named(answer.entity, answer.names, old, new),
+            value=named(answer.value),
         )
-        for own in pending.held
+        for answer in pending.held
     )
     return replace(
         design,
         sites=tuple(replace(site, name=named(site.name)) for site in design.sites),
         links=tuple(
-            replace(own, between=(named(own.between[0]), named(own.between[1])))
-            for own in design.links
+            replace(link, between=(named(link.between[0]), named(link.between[1])))
+            for link in design.links
         ),
         workloads=tuple(map(referring_to_new_name, design.workloads)),
         own_words=design.own_words.with_reply(PENDING, replace(pending, held=tuple(held))),

@@ -77,7 +77,9 @@ def flaws_of(advice: Advice) -> Flaws:
         if option.id == decision.chosen and option.high is Verdict.DISCOURAGED
     }
     discouraged |= {
-        (own.subject, own.name) for own in firm_warnings(advice) if own.id == _DEPRECATED_STORAGE
+        (finding.subject, finding.name)
+        for finding in firm_warnings(advice)
+        if finding.id == _DEPRECATED_STORAGE
     }
     return Flaws(
         missed=len({requirement_key(row) for row in rows if row.status.is_not_met_or_at_risk}),
@@ -94,7 +96,9 @@ def _count_arbiters_at_denied_place(advice: Advice) -> int:
         if (reply.topic, reply.choice) == (Proviso.THIRD_PLACE, DENY)
         for site in reply.sites
     }
-    parts = (own for own in assessment_of(advice).blueprint.infrastructure if own.site in denying)
+    parts = (
+        part for part in assessment_of(advice).blueprint.infrastructure if part.site in denying
+    )
     return sum((part.kind, part.place) == (PartKind.ARBITER, THIRD_PLACE) for part in parts)
 
 

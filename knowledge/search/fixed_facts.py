@@ -100,7 +100,9 @@ def design_with_presumed_facts_as_conditions(before: Advice, after: Advice) -> D
         (fact.key.entity, fact.key.name, fact.key.question)
         for fact in blueprint_of(after).statements.presumed_facts
     }
-    facts = [own for own in facts_presumed(before, after) if own[0].key not in conditions]
+    facts = [
+        presumed for presumed in facts_presumed(before, after) if presumed[0].key not in conditions
+    ]
     earlier = {workload.name for workload in before.design.workloads}
 
     def planned(kind: str, owner: Owner) -> Owner:

@@ -63,8 +63,11 @@ def sites_narrowed_to_building_loss(
 
 
 def _newly_uses_stretched_cluster(before: Assessment, after: Assessment, row: Row) -> bool:
-    workloads = (own.blueprint.workloads.get(row.workload) for own in (before, after))
-    was, now = (bool(own and own.copy and own.copy.is_stretched_cluster) for own in workloads)
+    workloads = (assessment.blueprint.workloads.get(row.workload) for assessment in (before, after))
+    was, now = (
+        bool(workload and workload.copy and workload.copy.is_stretched_cluster)
+        for workload in workloads
+    )
     return now and not was
 
 

@@ -115,12 +115,18 @@ def _parse_trade(recommend: Sequence[str], **fields: Any) -> TradeEntry:
     findings = warning_entries_by_finding()
     _require_known("topic", [entry.topic], {*findings, *_TOPICS_BESIDE_FINDINGS})
     _require_known("finding", entry.settles, findings)
-    _require_known("choice", (own.choice for own in entry.recommendations), entry.choices)
+    _require_known(
+        "choice", (recommendation.choice for recommendation in entry.recommendations), entry.choices
+    )
     _require_known("choice", (*entry.acceptable, *entry.facts), entry.choices)
-    _require_known("record", (own.record for own in entry.recommendations), guidance())
+    _require_known(
+        "record", (recommendation.record for recommendation in entry.recommendations), guidance()
+    )
     _require_known("answer", [entry.kept_by], ANSWERS)
-    ids = {own.id for own in all_questions()}
-    _require_known("question", entry.holds, ids | {own.partition(".")[0] for own in ids})
+    ids = {question.id for question in all_questions()}
+    _require_known(
+        "question", entry.holds, ids | {question_id.partition(".")[0] for question_id in ids}
+    )
     for answers in (*entry.choices.values(), entry.if_stated):
         _validate_answers(answers)
     return entry
@@ -133,7 +139,7 @@ def _require_known(kind: str, names: Iterable[str], known: Container[str]) -> No
 
 
 def _validate_answers(answers: AnswerTexts) -> None:
-    questions = {own.id: own for own in all_questions() if own.entity != "link"}
+    questions = {question.id: question for question in all_questions() if question.entity != "link"}
     _require_known("question", answers, questions)
     for question, text in answers.items():
         if not isinstance(text, str | None):

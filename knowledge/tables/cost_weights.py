@@ -29,7 +29,7 @@ _GB_PER_TB = 1000
 @cache
 def weight_range(name: str) -> tuple[float, float]:
     """Return the lowest and the highest cost weight of one unit."""
-    ranges = {key: value for own in WEIGHTS for key, value in guidance()[own].values.items()}
+    ranges = {key: value for record in WEIGHTS for key, value in guidance()[record].values.items()}
     low, high = str(ranges[name.replace("-", "_")]).split("-")
     return float(low), float(high)
 

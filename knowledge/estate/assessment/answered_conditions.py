@@ -71,7 +71,10 @@ def condition_facts(advice: Advice, condition: Condition) -> tuple[object, ...]:
         *dict(condition.outside_gb),
         # Replies that release 1.6 stored have an id without the settings of a replica.
         *((key.name, key.question) for key in keys if key.question not in REPLICA_SETTINGS),
-        *((own.key.name, own.key.question, own.value) for own in condition.settings),
+        *(
+            (setting.key.name, setting.key.question, setting.value)
+            for setting in condition.settings
+        ),
     )
 
 
@@ -101,7 +104,7 @@ def asked_conditions(
     found += conditions_on_unstated_facts(blueprint, unchecked)
     for whole in one_condition_of_each_kind(found):
         at_site: dict[tuple[str, ...], list[Condition]] = {}
-        for condition in (own for own in found if own.proviso is whole.proviso):
+        for condition in (candidate for candidate in found if candidate.proviso is whole.proviso):
             at_site.setdefault(condition.sites, []).append(condition)
         groups: dict[tuple[str, object], list[Condition]] = {}
         whole_id = _own_id(advice, whole)
@@ -156,7 +159,7 @@ def _denies_present_figure(advice: Advice, condition: Condition, reply_id: str) 
     if len(reply.sites) > 1 or has_proposed_lead_time(advice, condition):
         figures.append(None)  # as the id has it if their times differed
     return reply_id in {
-        id_from_topic_and_facts(reply.topic, (own, *reply.sites)) for own in figures
+        id_from_topic_and_facts(reply.topic, (hours, *reply.sites)) for hours in figures
     }
 
 

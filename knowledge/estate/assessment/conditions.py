@@ -137,7 +137,9 @@ def merge_conditions(alike: Sequence[Condition]) -> Condition:
         figures=tuple(dict.fromkeys(key for condition in alike for key in condition.figures)),
         unlisted_product=alike[0].unlisted_product,
         outside_gb=tuple(entry for condition in alike for entry in condition.outside_gb),
-        settings=tuple(dict.fromkeys(own for condition in alike for own in condition.settings)),
+        settings=tuple(
+            dict.fromkeys(setting for condition in alike for setting in condition.settings)
+        ),
     )
 
 
@@ -211,20 +213,26 @@ def controllers_needing_partner_in_azure(blueprint: Blueprint) -> Iterator[Workl
     With several controllers, Microsoft requires a running one besides the replica of Site Recovery.
     """
     in_azure = [
-        own for own in blueprint.workloads.values() if own.offsite and own.offsite.is_in_azure
+        workload
+        for workload in blueprint.workloads.values()
+        if workload.offsite and workload.offsite.is_in_azure
     ]
     required = {
-        own.site
-        for own in in_azure
-        if _has_site_requirement_and_copy(own)
+        workload.site
+        for workload in in_azure
+        if _has_site_requirement_and_copy(workload)
         or (
-            must_survive_only_host(blueprint, own)
-            and not blueprint.sites[own.site].outside_controller
+            must_survive_only_host(blueprint, workload)
+            and not blueprint.sites[workload.site].outside_controller
         )
     }
-    for own in sorted(in_azure, key=lambda own: own.name):
-        if own.product == CONTROLLER and own.site in required and _loses_partners(blueprint, own):
-            yield own
+    for workload in sorted(in_azure, key=lambda workload: workload.name):
+        if (
+            workload.product == CONTROLLER
+            and workload.site in required
+            and _loses_partners(blueprint, workload)
+        ):
+            yield workload
 
 
 def _loses_partners(blueprint: Blueprint, controller: Workload) -> bool:
@@ -278,17 +286,20 @@ def conditions_on_dhcp_outside_azure(blueprint: Blueprint) -> Iterator[Condition
     """
     workloads = blueprint.workloads.values()
     for server in sorted(
-        (own for own in workloads if own.is_left_to_azure), key=lambda own: own.name
+        (workload for workload in workloads if workload.is_left_to_azure),
+        key=lambda workload: workload.name,
     ):
-        served = {own.site for own in workloads if own.product == server.product}
+        served = {workload.site for workload in workloads if workload.product == server.product}
         has_clients = any(
             frozenset((site, server.site)) not in blueprint.unconnected
             for site in blueprint.sites.keys() - served
         ) or any(
-            own.offsite and own.offsite.is_backup
-            if own.site == server.site
-            else any(server.name in need.providers for need in blueprint.dependencies[own.name])
-            for own in workloads
+            workload.offsite and workload.offsite.is_backup
+            if workload.site == server.site
+            else any(
+                server.name in need.providers for need in blueprint.dependencies[workload.name]
+            )
+            for workload in workloads
         )
         if has_clients or must_survive_only_host(blueprint, server):
             yield Condition(Proviso.DHCP, sites=(server.site,), workloads=(server.name,))

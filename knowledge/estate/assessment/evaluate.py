@@ -266,15 +266,17 @@ def _evaluate_with_replies(advice: Advice) -> Assessment:
     asked = [*asked_conditions(advice, assessment.rows, assessment.unchecked)]
     confirmed, denied = (
         one_condition_of_each_kind(
-            own.condition for own in asked if own.choice == choice and not own.condition.is_advice
+            question.condition
+            for question in asked
+            if question.choice == choice and not question.condition.is_advice
         )
         for choice in (CONFIRM, DENY)
     )
     if denied:
         denials = dict.fromkeys(
             denial
-            for own in denied
-            for denial in denials_of_condition(blueprint, assessment.effects, own)
+            for condition in denied
+            for denial in denials_of_condition(blueprint, assessment.effects, condition)
         )
         assessment = evaluate(replace(blueprint, denials=(*blueprint.denials, *denials)))
     return replace(assessment, confirmed_conditions=confirmed, denied_conditions=denied)

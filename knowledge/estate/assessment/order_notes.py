@@ -167,7 +167,9 @@ def _special_equipment_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
         elif part.kind is PartKind.FILE_SERVER and part.state is Ownership.NEW:
             yield _order_note("file-server", NODES)
         elif part.kind is PartKind.LOAD_BALANCER:
-            brokers = [own for own in part.workloads if blueprint.workloads[own].product == _BROKER]
+            brokers = [
+                name for name in part.workloads if blueprint.workloads[name].product == _BROKER
+            ]
             if brokers and part.state is not Ownership.OWNED:
                 yield _order_note("round-robin", CLIENT_ACCESS, names="\n".join(brokers))
         elif part.kind is PartKind.USB_SERVER:

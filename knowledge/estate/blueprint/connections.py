@@ -48,7 +48,11 @@ def wan_needs_of_dependencies_and_controllers(blueprint: Blueprint) -> Iterator[
 def _sites_breadth_first_along_links(blueprint: Blueprint) -> list[str]:
     """Return the sites in breadth-first order along the stated links and those of the copies."""
     neighbours: dict[str, list[str]] = {site: [] for site in blueprint.sites}
-    hops = (hop for own in blueprint.workloads.values() for hop in blueprint.replication_hops(own))
+    hops = (
+        hop
+        for workload in blueprint.workloads.values()
+        for hop in blueprint.replication_hops(workload)
+    )
     for first, second in sorted({tuple(sorted(ends)) for ends in (*blueprint.line_speeds, *hops)}):
         if first in neighbours and second in neighbours:
             neighbours[first].append(second)

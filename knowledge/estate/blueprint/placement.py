@@ -67,7 +67,7 @@ def machine_batches_at_site(blueprint: Blueprint, design: Design, site: str) -> 
     names = {vm.workload for vm in blueprint.machines_at(site)}
     batches: list[Batch] = []
     for workload in (
-        blueprint.workloads[own.name] for own in design.workloads if own.name in names
+        blueprint.workloads[stated.name] for stated in design.workloads if stated.name in names
     ):
         if machines := [vm for vm in workload.machines if vm.cluster in here]:
             batches += _workload_batches_at_site(

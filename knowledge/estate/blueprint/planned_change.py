@@ -52,7 +52,10 @@ def planned_changes(design: Design, sites: Sequence[str]) -> dict[AnswerKey, Pla
         (kind, owner) for kind, owner in sites_links_and_workloads_with_kind(design) if owner.today
     ]
     changes = {}
-    for kind, owner in sorted(owners, key=lambda own: (ENTITIES.index(own[0]), own[1].name)):
+    for kind, owner in sorted(
+        owners,
+        key=lambda kind_and_owner: (ENTITIES.index(kind_and_owner[0]), kind_and_owner[1].name),
+    ):
         if isinstance(owner, Link):
             where = tuple(site for site in sites if site in owner.between)
         else:

@@ -104,7 +104,7 @@ def backup_copy_mbps(blueprint: Blueprint, site: str, interval_s: int = DAY_S) -
         changes = _daily_mb_to_send(blueprint, blueprint.workloads[name])
         mb_s = [total + mb / seconds for total, mb in zip(mb_s, changes, strict=True)]
     compression = figure(SIZE, "compression")
-    return CopyMbps(*(ceil(throughput_with_margin(own) * BITS / compression) for own in mb_s))
+    return CopyMbps(*(ceil(throughput_with_margin(rate) * BITS / compression) for rate in mb_s))
 
 
 def _daily_mb_to_send(blueprint: Blueprint, workload: Workload) -> tuple[float, float, float]:

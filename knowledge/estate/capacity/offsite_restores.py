@@ -49,7 +49,13 @@ def tightest_disaster_rpo(blueprint: Blueprint, names: Iterable[str]) -> int | N
 def workloads_restored_from_offsite(blueprint: Blueprint, site: str) -> tuple[str, ...]:
     """Return the workloads of a site whose method against its loss is the off-site backup."""
     workloads = (blueprint.workloads[name] for name in blueprint.workloads_by_site.get(site, ()))
-    return tuple(sorted(own.name for own in workloads if own.offsite and own.offsite.is_backup))
+    return tuple(
+        sorted(
+            workload.name
+            for workload in workloads
+            if workload.offsite and workload.offsite.is_backup
+        )
+    )
 
 
 def sizes_to_restore(workload: Workload) -> list[Size]:
@@ -92,7 +98,9 @@ def unordered_backup_bandwidths(blueprint: Blueprint, sites: Iterable[str]) -> d
     """Return the Mbps at which new hosts ``restore``, and those to ``send`` to a third place."""
     copies = [copy for site in sites if (copy := blueprint.sites[site].backup.offsite)]
     rates = (
-        (own.restore_mb_s or 0) * BITS or own.restore_mbps for own in copies if own.restore_mbps
+        (offsite.restore_mb_s or 0) * BITS or offsite.restore_mbps
+        for offsite in copies
+        if offsite.restore_mbps
     )
     needs = {
         "restore": max(rates, default=0),
@@ -120,4 +128,6 @@ def needs_fast_ports(copy: OffsiteBackup) -> bool:
 def sites_restoring_through_fast_ports(blueprint: Blueprint) -> set[str]:
     """Return the sites that need more than 1 Gbps to restore another site in time."""
     copies = (site.backup.offsite for site in blueprint.sites.values())
-    return {own.place.site for own in copies if own and own.place.site and needs_fast_ports(own)}
+    return {
+        copy.place.site for copy in copies if copy and copy.place.site and needs_fast_ports(copy)
+    }

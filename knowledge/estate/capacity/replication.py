@@ -101,7 +101,9 @@ def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
         if (copy := site.backup.offsite) and copy.place.site and copy.send_mbps:
             links[name, copy.place.site] = link_with_backup(blueprint, links, name, copy)
     waiting = synchronous_workloads_by_route(blueprint)
-    for (source, target), link in sorted(links.items(), key=lambda own: own[0][::-1]):
+    for (source, target), link in sorted(
+        links.items(), key=lambda ends_and_link: ends_and_link[0][::-1]
+    ):
         back = links.get((target, source), link)
         yield replace(
             link,
@@ -113,11 +115,13 @@ def replications_between_sites(blueprint: Blueprint) -> Iterator[Replication]:
 def speed_for_traffic(blueprint: Blueprint, *directions: Replication) -> int:
     """Return the Mbps to order for a link. Unrounded signed speeds and accepted upgrades stay."""
     ends = directions[0].source, directions[0].target
-    ample = speed_to_order(blueprint, max(own.mbps_with_growth for own in directions), *ends)
+    ample = speed_to_order(
+        blueprint, max(direction.mbps_with_growth for direction in directions), *ends
+    )
     is_signed = ample in map(blueprint.signed_link_mbps.get, ends)
-    if is_signed or any(awaits_signed_upgrade(blueprint, own) for own in directions):
+    if is_signed or any(awaits_signed_upgrade(blueprint, direction) for direction in directions):
         return ample
-    return speed_to_order(blueprint, max(own.line_needed for own in directions), *ends)
+    return speed_to_order(blueprint, max(direction.line_needed for direction in directions), *ends)
 
 
 def link_with_backup(

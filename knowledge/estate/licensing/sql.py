@@ -274,13 +274,15 @@ def sql_licences_to_order(
     owned = cheapest_licensing(blueprint, today, stated, assurance=assurance)
     cores = Counter(needed.cores) - Counter(owned.cores)
     upgraded = [
-        own for own in instances if blueprint.terms.sql[own.machine.workload].outgrows_licences
+        instance
+        for instance in instances
+        if blueprint.terms.sql[instance.machine.workload].outgrows_licences
     ]
     if upgraded:  # no licence of an earlier release counts for these
         added = [
-            own
-            for own in instances
-            if own.machine.origin is Origin.PROPOSED and own not in upgraded
+            instance
+            for instance in instances
+            if instance.machine.origin is Origin.PROPOSED and instance not in upgraded
         ]
         cores |= Counter(
             cheapest_licensing(blueprint, cluster, upgraded + added, assurance=assurance).cores

@@ -331,7 +331,9 @@ def link_ownership(blueprint: Blueprint, link: Link) -> Ownership:
     """Return whether a link exists at a known speed, at an unknown one, or is still to be sized."""
     if link.mbps is not None:
         return Ownership.OWNED
-    running = all(own.existing for end in link.between for own in blueprint.clusters_at(end))
+    running = all(
+        cluster.existing for end in link.between for cluster in blueprint.clusters_at(end)
+    )
     asked = AnswerKey("link", link.name, "replica_mbps") in blueprint.unknown
     return Ownership.UNKNOWN if running or asked else Ownership.NEW
 

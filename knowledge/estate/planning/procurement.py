@@ -204,20 +204,22 @@ def _without_outgrown_licences(
     blueprint: Blueprint, terms: PurchaseTerms, site: str, answers: Mapping[str, Answer]
 ) -> SiteTerms:
     """Return a site's terms without the presumed licences that planned releases leave behind."""
-    own = terms.for_site(site)
-    presumed = {part for part in own.owned if answers[f"existing.{part}"].value != "yes"}
+    site_terms = terms.for_site(site)
+    presumed = {part for part in site_terms.owned if answers[f"existing.{part}"].value != "yes"}
     if "windows_licences" in presumed and not terms.windows_assurance:
         clusters = blueprint.clusters_at(site)
         kept = frozenset(
             cluster.name for cluster in clusters if not _is_later_guest_planned(blueprint, cluster)
         )
         if len(kept) < len(clusters):
-            own = replace(own, owned=own.owned - {"windows_licences"}, licensed_clusters=kept)
+            site_terms = replace(
+                site_terms, owned=site_terms.owned - {"windows_licences"}, licensed_clusters=kept
+            )
     if "sql_licences" in presumed:
         servers = {vm.workload for vm in blueprint.machines_at(site)}.intersection(terms.sql)
         if servers and all(terms.sql[name].outgrows_licences for name in servers):
-            own = replace(own, owned=own.owned - {"sql_licences"})
-    return own
+            site_terms = replace(site_terms, owned=site_terms.owned - {"sql_licences"})
+    return site_terms
 
 
 def _features_needing_datacenter(blueprint: Blueprint) -> Iterator[tuple[str, str]]:

@@ -131,27 +131,27 @@ def _mirror_answers_without_arrays(advice: Advice) -> Iterator[SetAside]:
 def _answers_on_unbuilt_parts(advice: Advice) -> Iterator[SetAside]:
     """Yield the given answers about what is not built; equal answers are merged."""
     alike: dict[tuple[str, str, Value], list[str]] = {}
-    for own in _answers_of_each_entity(advice.design, resolved_answers_of(advice)):
-        for key in filter(own.given.__contains__, _unused_questions(advice, own)):
-            answer = own.resolved[key]
+    for owner in _answers_of_each_entity(advice.design, resolved_answers_of(advice)):
+        for key in filter(owner.given.__contains__, _unused_questions(advice, owner)):
+            answer = owner.resolved[key]
             if answer.status == GIVEN and answer.value not in ("no", answer.question.default):
-                alike.setdefault((own.entity, key, answer.value), []).append(own.name)
+                alike.setdefault((owner.entity, key, answer.value), []).append(owner.name)
     for (entity, key, value), names in sorted(alike.items(), key=str):
         kind = "outdated" if key in MEASURED.values() else _UNBUILT[entity]
         kind = "no-part" if key == PARTNER_HOSTS else kind
         yield SetAside(kind, entity, tuple(sorted(names)), by_id(entity)[key], value, ())
 
 
-def _unused_questions(advice: Advice, own: _EntityAnswers) -> Iterator[str]:
+def _unused_questions(advice: Advice, owner: _EntityAnswers) -> Iterator[str]:
     blueprint = blueprint_of(advice)
-    if own.entity == "site":
-        yield from unused_site_questions(blueprint, own.name, own.resolved)
-    elif own.entity == "link":
-        link = next(link for link in advice.design.links if link.name == own.name)
+    if owner.entity == "site":
+        yield from unused_site_questions(blueprint, owner.name, owner.resolved)
+    elif owner.entity == "link":
+        link = next(link for link in advice.design.links if link.name == owner.name)
         yield from unused_link_questions(blueprint, link)
-    elif own.entity == "workload" and own.name in blueprint.workloads:
-        yield from unused_workload_questions(blueprint.workloads[own.name])
-        if not any(vm.host for vm in advice.design.workload(own.name).machines):
+    elif owner.entity == "workload" and owner.name in blueprint.workloads:
+        yield from unused_workload_questions(blueprint.workloads[owner.name])
+        if not any(vm.host for vm in advice.design.workload(owner.name).machines):
             yield PARTNER_HOSTS
 
 

@@ -138,9 +138,9 @@ def build_workload(
 def _version_for_older_hosts(facts: Mapping[str, Value]) -> str:
     """Return the latest configuration version of the replica hosts, if new VMs would exceed it."""
     latest = guidance()["replica-host-runs-the-machine-version"].values
-    own, theirs = str(facts["host_release"]), str(facts["target_host_release"])
+    release, theirs = str(facts["host_release"]), str(facts["target_host_release"])
     version = latest.get(f"latest_on_{theirs.lower()}")
-    is_needed = version and facts["vms_may_exist"] == "no" and own in releases_in(f">{theirs}")
+    is_needed = version and facts["vms_may_exist"] == "no" and release in releases_in(f">{theirs}")
     return f"{version}.0" if is_needed else ""
 
 

@@ -274,7 +274,11 @@ def _one_derivation_per_conclusion(derivations: Iterable[Derivation]) -> Collect
 
 def _same_run_premise_as_fact(pattern: Conclusion, run: Iterable[Derivation], prefix: str) -> Fact:
     """Return a premise concluded in this run as a fact, like the premises of earlier stages."""
-    held = {prefix + own.label: own.held == SURE for own in run if own.conclusion.matches(pattern)}
+    held = {
+        prefix + derivation.label: derivation.held == SURE
+        for derivation in run
+        if derivation.conclusion.matches(pattern)
+    }
     value = three_valued_or(["yes" if sure else UNKNOWN for sure in held.values()])
     return Fact(field_name_of_premise(pattern), value, "reasons", reference=tuple(held))
 

@@ -65,13 +65,13 @@ class DecisionDependencies:
     def _topics_of_dependent_decisions(self, decision: str, open_only: bool) -> frozenset[str]:
         if (decision, open_only) not in self._topics:
             below = self._next.get(decision, [])
-            own = (
+            direct = (
                 _topic_from_decision_id(key)
                 for key in below
                 if not open_only or self._shown[key].is_open
             )
             further = (self._topics_of_dependent_decisions(key, open_only) for key in below)
-            self._topics[decision, open_only] = frozenset(own).union(*further)
+            self._topics[decision, open_only] = frozenset(direct).union(*further)
         return self._topics[decision, open_only]
 
 

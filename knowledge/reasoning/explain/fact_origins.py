@@ -173,11 +173,11 @@ class FactOrigins:
         """Return the site from which a subject inherits a field: its own, or its copy's target."""
         if subject == "site":
             return name
-        own = str(self._answers.workloads[name]["site"].value)
+        own_site = str(self._answers.workloads[name]["site"].value)
         return (
-            other_site_for_second_copy(self._answers, name) or own
+            other_site_for_second_copy(self._answers, name) or own_site
             if field.startswith("target_")
-            else own
+            else own_site
         )
 
     def _origins_of_premise(
@@ -238,8 +238,8 @@ class FactOrigins:
         """
         by_outcome: dict[str, list[str]] = {}
         for names in self.advice.profiles:
-            own = str(self._answers.workloads[names[0]]["site"].value)
-            if site in (own, other_site_for_second_copy(self._answers, names[0]) or own):
+            own_site = str(self._answers.workloads[names[0]]["site"].value)
+            if site in (own_site, other_site_for_second_copy(self._answers, names[0]) or own_site):
                 taken = self.advice.decision("second_copy", names[0])
                 by_outcome.setdefault(taken.outcome, []).extend(names)
         if not by_outcome:

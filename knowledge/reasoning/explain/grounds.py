@@ -50,7 +50,7 @@ class Ground:
 def first_refusal_cause_by_subject(advice: Advice, subject: str) -> dict[tuple[str, str], Ground]:
     """Return the first cause for each refused ``site`` or ``workload``, by its name and cluster."""
     grounds: dict[tuple[str, str], Ground] = {}
-    for obstacle in sorted(obstacles_to_design(advice), key=lambda own: _KINDS.index(own.kind)):
+    for obstacle in sorted(obstacles_to_design(advice), key=lambda found: _KINDS.index(found.kind)):
         if obstacle.subject == subject and (obstacle.name, obstacle.cluster) not in grounds:
             ground = first_cause_of_obstacle(advice, obstacle)
             if _implies_host_cluster(advice, ground, obstacle.name):
@@ -90,7 +90,8 @@ def first_cause_of_obstacle(advice: Advice, obstacle: Obstacle) -> Ground:
         )
     ground = _cause_from_first_reason(advice, decision.topic, obstacle.option, reasons)
     is_refused_platform = platform is not None and any(
-        own.decision == platform.id != decision.id for own in obstacles_to_design(advice)
+        other_obstacle.decision == platform.id != decision.id
+        for other_obstacle in obstacles_to_design(advice)
     )
     return replace(ground, follows_platform=is_refused_platform)
 
@@ -99,7 +100,9 @@ def _cause_from_critical_finding(advice: Advice, obstacle: Obstacle) -> Ground:
     wanted = (obstacle.option, obstacle.name, obstacle.cluster)
     findings = advice.once(
         "findings by subject",
-        lambda: {(own.id, own.name, own.cluster): own for own in advice.findings},
+        lambda: {
+            (finding.id, finding.name, finding.cluster): finding for finding in advice.findings
+        },
     )
     finding = findings[wanted]
     reasons = {key: advice.reasons[key] for key in finding.reasons}
@@ -110,7 +113,7 @@ def _cause_from_critical_finding(advice: Advice, obstacle: Obstacle) -> Ground:
 def first_cause_against_option(advice: Advice, name: str, topic: str, option: str) -> Ground:
     """Return the first cause against a requested option; its rule is empty if there is none."""
     decision = advice.decision(topic, name)
-    is_known = any(own.id == option for own in decision.options)
+    is_known = any(candidate.id == option for candidate in decision.options)
     reasons = deciding_reasons_against(advice, decision.option(option)) if is_known else []
     return _cause_from_first_reason(advice, topic, option, reasons)
 

@@ -86,7 +86,7 @@ def _conditions_of_rule_chains(
     """Yield the conditions of each chain of rules in a stage that ends in the conclusion."""
     for rule in all_rules():
         if rule.stage is stage and any(conclusion.matches(pattern) for conclusion in rule.then):
-            own = conditions_of(rule, guidance())
+            rule_conditions = conditions_of(rule, guidance())
             premises = [
                 _conditions_of_rule_chains(part, stage)
                 for part in rule.when
@@ -95,6 +95,6 @@ def _conditions_of_rule_chains(
             for earlier in product(*premises):
                 yield {
                     name: test
-                    for conditions in (*earlier, own)
+                    for conditions in (*earlier, rule_conditions)
                     for name, test in conditions.items()
                 }

@@ -77,7 +77,7 @@ def assemble_advice(
     taken = {part: part.reused_or_new_decisions(grounds, cache) for part in parts}
     bearings = remembered(
         lambda: AffectedDecisionsIndex(
-            (part.subject, own.by_question) for part, own in taken.items()
+            (part.subject, decided.by_question) for part, decided in taken.items()
         )
     )
     unsaid = UnknownAndAssumedAnswers(design, answers, bearings, cache)

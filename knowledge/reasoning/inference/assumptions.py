@@ -52,9 +52,9 @@ class UnknownAndAssumedAnswers:
     def unknown_answers(self) -> tuple[OpenPoint, ...]:
         """Return each answer that is ``unknown`` or a release range, with its open decisions."""
         listings = (
-            own.unknown_and_assumed_answers(self._bearings())
-            for own in self._entities
-            if own.unknown
+            listing.unknown_and_assumed_answers(self._bearings())
+            for listing in self._entities
+            if listing.unknown
         )
         points = [point for points, _ in listings for point in points]
         indirect = self._open_decisions_by_source() if points else {}
@@ -83,7 +83,9 @@ class UnknownAndAssumedAnswers:
 
     def assumptions(self) -> tuple[Assumption, ...]:
         """Return each default that was taken, with the shown decisions that rest on it."""
-        listings = (own.unknown_and_assumed_answers(self._bearings()) for own in self._entities)
+        listings = (
+            listing.unknown_and_assumed_answers(self._bearings()) for listing in self._entities
+        )
         return tuple(default for _, defaults in listings for default in defaults)
 
 
@@ -162,8 +164,8 @@ def _entities_with_answers(design: Design, answers: Answers) -> Iterator[_Entity
 def _declared_and_implied_links(design: Design, answers: Answers) -> Collection[Link]:
     links = {frozenset(map(same_name, link.between)): link for link in design.links}
     ends = {
-        (own["site"].value, other_site_for_second_copy(answers, name))
-        for name, own in answers.workloads.items()
+        (resolved["site"].value, other_site_for_second_copy(answers, name))
+        for name, resolved in answers.workloads.items()
     }
     for site, target in sorted(ends):
         if target:

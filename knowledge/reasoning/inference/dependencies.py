@@ -90,9 +90,9 @@ class SubjectDependencyTracer:
             for option in self._options[judged]:
                 reasons.update(option.objections, option.merits)
             wishes = frozenset(self._questions_behind_unknown_wishes(judged))
-            own = self._dependencies_of_reasons(reasons)
+            of_reasons = self._dependencies_of_reasons(reasons)
             self._decisions[judged] = (
-                _union_of_dependencies([own, Ground(wishes)]) if wishes else own
+                _union_of_dependencies([of_reasons, Ground(wishes)]) if wishes else of_reasons
             )
         return self._decisions[judged]
 
@@ -151,8 +151,8 @@ class SubjectDependencyTracer:
                 asked += [(fact.entity, question) for question in _questions_behind_fact(fact)]
             else:
                 asked.append((fact.entity, fact.question))
-        own = Ground(frozenset(asked)) if asked else _NOTHING
-        return _union_of_dependencies([own, *rolled_up]) if rolled_up else own
+        direct = Ground(frozenset(asked)) if asked else _NOTHING
+        return _union_of_dependencies([direct, *rolled_up]) if rolled_up else direct
 
     def _dependencies_of_derived_fact(self, fact: Fact) -> Ground:
         """Return the dependencies of a field derived from reasons, decisions or other fields."""
@@ -315,7 +315,7 @@ def shown_decisions_by_entity_and_question(
     are listed. A question about the first member represents the same question about each member, so
     it lists only the first member's decisions.
     """
-    own = f"{subject.fact.kind}:{subject.fact.name}"
+    own_entity = f"{subject.fact.kind}:{subject.fact.name}"
     result: dict[str, dict[str, list[Dependent]]] = defaultdict(dict)
     for decision in decisions:
         if decision.shown:
@@ -323,6 +323,6 @@ def shown_decisions_by_entity_and_question(
             is_open = decision.is_open
             everyone = [Dependent(id_, is_open) for id_ in ids]
             for entity, question in ground(decision.id).asked:
-                dependents = everyone[:1] if entity == own else everyone
+                dependents = everyone[:1] if entity == own_entity else everyone
                 result[entity].setdefault(question, []).extend(dependents)
     return result

@@ -64,10 +64,10 @@ def _own_objections_explain_verdict(
     balance: Balance, judged: Judged, concerned: Iterable[About]
 ) -> bool:
     """Return whether an option's own objections explain its worst and its best verdict."""
-    own = Weights()
+    weights = Weights()
     for about in concerned:
-        own = own.combined_with(balance.option_weights(*about))
-    ends = ((own.low, judged.low), (own.high, judged.high))
+        weights = weights.combined_with(balance.option_weights(*about))
+    ends = ((weights.low, judged.low), (weights.high, judged.high))
     return all(rank(end) > ACCEPTABLE or rank(mine) <= rank(end) for mine, end in ends)
 
 

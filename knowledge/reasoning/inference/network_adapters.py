@@ -283,9 +283,9 @@ def _whether_planned_separate_networks_fit_ports(
         planned = UNKNOWN if plan[kind] == UNKNOWN else "no" if plan[kind] in shares else "yes"
         if (kind, plan[kind]) == ("management", "none"):
             planned = three_valued_equals(found, "no")
-        own = three_valued_and([planned, needed.get(kind, "yes")])
+        dedicated = three_valued_and([planned, needed.get(kind, "yes")])
         single = three_valued_equals(values[f"networks_{field_of(kind)}_redundancy"], "single-nic")
-        fewest, greatest = _port_range_of_one_network(own, single)
+        fewest, greatest = _port_range_of_one_network(dedicated, single)
         least, most = least + fewest, most + greatest
     there = values["adapters"]
     return three_valued_and(
@@ -315,9 +315,9 @@ def _adapter_range_for_dedicated_networks(
 ) -> tuple[int, int]:
     least = most = 0
     for kind in kinds:
-        own = is_taken(judgements[f"network.{kind}"], "own-network")
+        dedicated = is_taken(judgements[f"network.{kind}"], "own-network")
         single = is_taken(judgements[f"network_redundancy.{kind}"], "single-nic")
-        fewest, greatest = _port_range_of_one_network(own, single)
+        fewest, greatest = _port_range_of_one_network(dedicated, single)
         least, most = least + fewest, most + greatest
     return least, most
 

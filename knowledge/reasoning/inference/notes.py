@@ -116,8 +116,10 @@ def _assumptions_behind_one_reason(subject: Findings, reason: str) -> frozenset[
             # Premises of other stages rest on what was decided by then.
             claims = subject.claims
             stages = (claims[reason].stage, Stage.GROUND_WORKLOAD.name.lower())
-            own = [key for key in fact.reference if key in claims and claims[key].stage in stages]
-            result.update(_assumptions_behind_reasons(subject, own))
+            premises = [
+                key for key in fact.reference if key in claims and claims[key].stage in stages
+            ]
+            result.update(_assumptions_behind_reasons(subject, premises))
         elif fact.origin == "derived" or (
             fact.origin == "knowledge"
             and not support_fact_holds_without_assumptions(fact, subject.fact)

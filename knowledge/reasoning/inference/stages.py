@@ -100,12 +100,12 @@ class Inference:
         self._concerned: dict[str, list[SubjectRun]] = {name: [] for name in self.sites}
         """Workloads that run at a site, or may have their second copy there."""
         for name, workload in self.workloads.items():
-            own = self._site_name_of_workload(workload.findings)
-            self._running[own].append(workload)
+            own_site = self._site_name_of_workload(workload.findings)
+            self._running[own_site].append(workload)
             self._targets[name] = tuple(
-                target or own for target in possible_second_copy_sites(self.answers, name)
+                target or own_site for target in possible_second_copy_sites(self.answers, name)
             )
-            for site in {own, *self._targets[name]}:
+            for site in {own_site, *self._targets[name]}:
                 self._concerned[site].append(workload)
 
     def run_all_stages(self, asked: Asked | None = None) -> None:
@@ -287,8 +287,8 @@ def _weigh_and_judge_pairs(
     weights = {
         option: guests[layer_from_pair("guest_layer", option)]
         .combined_with(hosts[layer_from_pair("host_layer", option)])
-        .combined_with(own)
-        for option, own in balance.weights_by_option("pair").items()
+        .combined_with(pair_weights)
+        for option, pair_weights in balance.weights_by_option("pair").items()
     }
     return weights, judge_options(weights, *_surely_and_possibly_wished_pairs(guest, host))
 

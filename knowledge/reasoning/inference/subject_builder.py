@@ -100,9 +100,9 @@ def workload_production_fact_at_test_site(site: str, answers: Answers) -> Fact |
 
 def workload_fact_cache_inputs(name: str, design: Design, answers: Answers) -> tuple[object, ...]:
     """Return the inputs of a workload's wide fact, except its name, to compare in the cache."""
-    own = answers.workloads[name]
+    resolved = answers.workloads[name]
     site, targets = (
-        str(own["site"].value),
+        str(resolved["site"].value),
         [target for target in possible_second_copy_sites(answers, name) if target],
     )
     links = tuple(design.link(site, target) for target in targets)
@@ -120,33 +120,33 @@ def workload_fact_cache_inputs(name: str, design: Design, answers: Answers) -> t
         answers.particulars.get(name),
         answers.dependants_limits.get(name),
     )
-    surroundings += _backup_intervals_for_domain_controller(own, answers.sites[site])
-    return (own, handed_down, surroundings, links, controllers, overrides)
+    surroundings += _backup_intervals_for_domain_controller(resolved, answers.sites[site])
+    return (resolved, handed_down, surroundings, links, controllers, overrides)
 
 
 def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> WideFact:
     """Return the wide fact of a workload, from answers and the support table."""
-    own = answers.workloads[name]
-    site = str(own["site"].value)
+    resolved = answers.workloads[name]
+    site = str(resolved["site"].value)
     fact, entity = WideFact("workload", name), f"workload:{name}"
     for source in answers.handed_down[site]:
         fact.set_from_fact(source)
     if name in answers.hosts:
         hosts = replace(answers.sites[site]["host_count"], value=answers.hosts[name])
         fact.set_from_answer("host_count", hosts, f"site:{site}")
-    for question_id, answer in own.items():
+    for question_id, answer in resolved.items():
         if question_id not in _READ_APART and question_id != ENVIRONMENT:
             fact.set_from_answer(answer.question.field, answer, entity)
-    _override_environment_from_workload(fact, own[ENVIRONMENT], entity)
+    _override_environment_from_workload(fact, resolved[ENVIRONMENT], entity)
     _set_particular_fields(fact, answers.particulars_of(name))
-    _override_backup_method_from_workload(fact, own["backup.method"], entity)
+    _override_backup_method_from_workload(fact, resolved["backup.method"], entity)
     _set_copy_target_fields(fact, name, site, design, answers)
     fact.set_from_fact(date_fact(answers.as_of))
     for source in override_facts(design.workload(name).overrides, entity):
         fact.set_from_fact(source)
     set_domain_controller_fields(fact, name, answers)
     _set_backup_age_fields(
-        fact, _backup_intervals_for_domain_controller(own, answers.sites[site]), f"site:{site}"
+        fact, _backup_intervals_for_domain_controller(resolved, answers.sites[site]), f"site:{site}"
     )
     disks = answers.unstated_disks.get(name, UnstatedDisks())
     fact.derive("may_hold_iscsi_disks", disks.iscsi, "guests_use_iscsi", "second_copy_data")
@@ -156,17 +156,17 @@ def build_workload_wide_fact(name: str, design: Design, answers: Answers) -> Wid
     return fact
 
 
-def _set_particular_fields(fact: WideFact, own: Particulars) -> None:
+def _set_particular_fields(fact: WideFact, particulars: Particulars) -> None:
     """Set whether the VMs are new, and lift the targets of a tier that need no protection."""
-    exists = "yes" if own.may_bring_vm_version else fact.values["standing"]
+    exists = "yes" if particulars.may_bring_vm_version else fact.values["standing"]
     fact.derive("vms_may_exist", exists, "standing")
-    fact.derive("tier_rpo_waived", "yes" if own.waived_rpos else "no", "product")
-    fact.derive("left_to_azure", "yes" if own.is_left_to_azure else "no", "product")
-    for question in own.waived_rpos:
+    fact.derive("tier_rpo_waived", "yes" if particulars.waived_rpos else "no", "product")
+    fact.derive("left_to_azure", "yes" if particulars.is_left_to_azure else "no", "product")
+    for question in particulars.waived_rpos:
         fact.derive(field_of(question), NO_LIMIT, "tier_rpo_waived")
-    if own.is_only_host_left_to_azure:
+    if particulars.is_only_host_left_to_azure:
         fact.derive("survive_host", "no", "left_to_azure", "host_count")
-    if own.is_left_to_azure:
+    if particulars.is_left_to_azure:
         fact.derive("survive_site", "no", "left_to_azure", "offsite_azure")
         for field in ("disaster_outage", "disaster_loss"):
             fact.derive(field, NOT_APPLICABLE, "survive_site")
@@ -227,10 +227,10 @@ def possible_second_copy_sites(answers: Answers, workload: str) -> tuple[str, ..
     If the answer is unknown, return the empty name and every other site. That happens only in
     what-if trials, never in a design file.
     """
-    own = answers.workloads[workload]
-    if own["second_copy.site"].value != UNKNOWN:
+    resolved = answers.workloads[workload]
+    if resolved["second_copy.site"].value != UNKNOWN:
         return (other_site_for_second_copy(answers, workload),)
-    return ("", *sorted(site for site in answers.sites if site != own["site"].value))
+    return ("", *sorted(site for site in answers.sites if site != resolved["site"].value))
 
 
 def _set_copy_target_fields(
@@ -294,14 +294,14 @@ def _set_fields_for_one_copy_target(
 
 def _set_upgrade_field(fact: WideFact, site: str, target: str, answers: Answers) -> None:
     """Set whether the upgrade of a site leaves the hosts of the second copy behind."""
-    own, theirs = (answers.sites[name]["upgrade_to"] for name in (site, target))
+    upgrade, theirs = (answers.sites[name]["upgrade_to"] for name in (site, target))
     if target == site:
         fact.derive("upgrade_outruns_target", "no", "target_kind")
         return
-    fact.set_from_answer("upgrade_to", own, f"site:{site}")
+    fact.set_from_answer("upgrade_to", upgrade, f"site:{site}")
     fact.set_from_answer("target_upgrade_to", theirs, f"site:{target}")
     outruns = upgrade_outruns(
-        own.value, other_release=fact.values["target_host_release"], other_target=theirs.value
+        upgrade.value, other_release=fact.values["target_host_release"], other_target=theirs.value
     )
     sources = ("upgrade_to", "target_upgrade_to", "target_host_release")
     fact.derive("upgrade_outruns_target", outruns, *sources)
@@ -314,9 +314,9 @@ def _deciding_trust_answer(
 
     Hosts in a workgroup share no domain with anybody, whatever is assumed of the link.
     """
-    own = {f"site:{key}": answers.sites[key]["host_trust"] for key in (site, target)}
+    trust_answers = {f"site:{key}": answers.sites[key]["host_trust"] for key in (site, target)}
     for value in ("workgroup", UNKNOWN):
-        for entity, answer in own.items():
+        for entity, answer in trust_answers.items():
             if answer.value == value != stated.value != "workgroup":
                 return answer, entity
     return stated, between

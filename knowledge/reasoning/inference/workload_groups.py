@@ -71,9 +71,9 @@ def _workload_groups_with_same_answers(design: Design, answers: Answers) -> Iter
 
 
 def _profile_key_of_wide_fact(fact: WideFact, answers: Answers) -> Hashable:
-    own = answers.workloads[fact.name]
+    resolved = answers.workloads[fact.name]
     origins = tuple([source.origin for source in fact.origins.values()])
-    sites = own["site"].value, other_site_for_second_copy(answers, fact.name)
+    sites = resolved["site"].value, other_site_for_second_copy(answers, fact.name)
     return (
         *sites,
         _dependants_with_tighter_limits(answers, fact.name),

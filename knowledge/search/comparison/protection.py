@@ -325,7 +325,9 @@ def _update_named_entities(
 def sites_giving_up_cluster(before: Advice, after: Advice) -> set[str]:
     """Return the sites that lose a host cluster which exists, or on which some VM relies."""
     old, new = blueprint_of(before), blueprint_of(after)
-    needed = {own.site for own in old.clusters.values() if own.existing and own.clustered}
+    needed = {
+        cluster.site for cluster in old.clusters.values() if cluster.existing and cluster.clustered
+    }
     needed.update(
         now.site
         for name, now in later_workload_by_earlier_name(old, new).items()
@@ -333,5 +335,5 @@ def sites_giving_up_cluster(before: Advice, after: Advice) -> set[str]:
         if not is_guest_level_method(chosen_method(now, Event.HOST))
     )
     return needed.intersection(new.sites) - {
-        own.site for own in new.clusters.values() if own.clustered
+        cluster.site for cluster in new.clusters.values() if cluster.clustered
     }

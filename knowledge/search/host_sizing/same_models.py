@@ -65,7 +65,7 @@ def _group_with_main_site_model(
             continue
         search = GroupSearch(first.group, batches, replace(terms, catalogue=catalogue))
         sized = (
-            search.sizing_for_layout(tuple(own.hosts for own in planned))
+            search.sizing_for_layout(tuple(cluster.hosts for cluster in planned))
             if fixed
             else search.signed_or_cheapest_sizing()
         )

@@ -107,7 +107,7 @@ def plan_for_stated_host_count(
 def _distribute_hosts_among_groups(groups: Groups, terms: Terms, count: int) -> Sized:
     """Give each host in turn to the group that needs it most."""
     terms = terms_with_three_way_mirror_minimum(terms) if len(groups) > 1 else terms
-    hosts = {GroupSearch(name, own, terms): 1 for name, own in groups.items()}
+    hosts = {GroupSearch(name, members, terms): 1 for name, members in groups.items()}
 
     def urgency(search: GroupSearch) -> tuple[bool, bool, float]:
         total, host = search.total, search.hosts[-1]
@@ -121,11 +121,11 @@ def _distribute_hosts_among_groups(groups: Groups, terms: Terms, count: int) -> 
         hosts[max(hosts, key=urgency)] += 1
     sized = _combined_sizing(
         [
-            search.sizing_for_layout(search.layout_for_host_count(own))
-            for search, own in hosts.items()
+            search.sizing_for_layout(search.layout_for_host_count(host_count))
+            for search, host_count in hosts.items()
         ]
     )
-    has_minimums = all(own >= search.fewest for search, own in hosts.items())
+    has_minimums = all(host_count >= search.fewest for search, host_count in hosts.items())
     return replace(sized, sufficient=sized.sufficient and has_minimums)
 
 
@@ -194,8 +194,8 @@ def _best_sizing_of_groups(groups: Groups, terms: Terms) -> Sized:
         terms = terms_with_three_way_mirror_minimum(terms)
     return _combined_sizing(
         [
-            lone.get(name) or cheapest_sizing_avoiding_small_pool(name, own, terms)
-            for name, own in groups.items()
+            lone.get(name) or cheapest_sizing_avoiding_small_pool(name, members, terms)
+            for name, members in groups.items()
         ]
     )
 
@@ -213,9 +213,11 @@ def _non_empty_groups(batches: Sequence[Batch], names: Sequence[str]) -> dict[st
 
     If there are no batches at all, the result has only the general group.
     """
-    return {name: own for name, own in batches_by_cluster_group(batches, names).items() if own} or {
-        GENERAL: []
-    }
+    return {
+        name: members
+        for name, members in batches_by_cluster_group(batches, names).items()
+        if members
+    } or {GENERAL: []}
 
 
 def _group_names_to_keep_apart(

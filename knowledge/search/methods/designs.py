@@ -363,7 +363,9 @@ def without_method_preferences(design: Design, workload: Workload, event: Event)
     topics = _DECIDING[event]
 
     def cleared(entity: Entity) -> Entity:
-        overrides = tuple(own for own in entity.overrides if own.decision not in topics)
+        overrides = tuple(
+            override for override in entity.overrides if override.decision not in topics
+        )
         wishes = {
             key: None
             for topic in topics

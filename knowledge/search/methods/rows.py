@@ -348,7 +348,9 @@ def _is_key_for_known_host_size(assessment: Assessment, key: AnswerKey) -> bool:
     blueprint = assessment.blueprint
     if key.question not in ("host_memory", "host_cores") or key.name not in blueprint.sites:
         return False
-    return all(own.host.memory_gb and own.host.cores for own in blueprint.clusters_at(key.name))
+    return all(
+        cluster.host.memory_gb and cluster.host.cores for cluster in blueprint.clusters_at(key.name)
+    )
 
 
 def method_with_assessment(

@@ -40,8 +40,12 @@ def is_objection_permanent(
         standalone = workload.deployment == "standalone"
         return workload.stateful if method in BALANCERS else standalone
     if event is Event.SITE:
-        own = method == "application" and not deployments_with_own_replication(design, entity)
-        return own or all(fact.field in ("product", "guest_system") for fact in objection.facts)
+        lacks_replication = method == "application" and not deployments_with_own_replication(
+            design, entity
+        )
+        return lacks_replication or all(
+            fact.field in ("product", "guest_system") for fact in objection.facts
+        )
     if has_trait(workload.product, Trait.CLUSTERS_WITHOUT_DEPLOYMENT):
         return in_guests and (
             method != "guest-cluster" or is_from_rule_tagged(objection, Tag.PRODUCT)

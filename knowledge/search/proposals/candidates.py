@@ -299,10 +299,10 @@ def _has_simple_storage_needs(design: Design, site: Entity) -> bool:
     Such a site is no recovery site, is in one place and has little data. Its workloads ask for no
     guest storage and no particular second copy.
     """
-    own = design.workloads_at(site.name)
+    workloads = design.workloads_at(site.name)
     asked = [
         key
-        for workload in own
+        for workload in workloads
         for key in workload.answers
         if departs("workload", workload.answers, key)
     ]

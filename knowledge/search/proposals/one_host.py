@@ -127,8 +127,12 @@ def _keeps_copies_and_results(before: Advice, after: Advice) -> bool:
     """Tell whether all workloads keep their kind of copy, and all requirements their status."""
     was, now = assessment_of(before), assessment_of(after)
     had, have = (
-        {name: workload.copy.kind for name, workload in own.workloads.items() if workload.copy}
-        for own in (was.blueprint, now.blueprint)
+        {
+            name: workload.copy.kind
+            for name, workload in blueprint.workloads.items()
+            if workload.copy
+        }
+        for blueprint in (was.blueprint, now.blueprint)
     )
     return (
         had == have

@@ -52,7 +52,9 @@ def _is_platform_open(site: Entity) -> bool:
 
 def leaves_architecture_open(design: Design) -> bool:
     """Tell whether storage, hosts or a deployment are left to be proposed."""
-    asked = (own.as_specified.answers.get("deployment") == PROPOSE for own in design.workloads)
+    asked = (
+        workload.as_specified.answers.get("deployment") == PROPOSE for workload in design.workloads
+    )
     return bool(sites_with_open_platform(design)) or any(asked)
 
 

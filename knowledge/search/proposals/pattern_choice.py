@@ -35,7 +35,12 @@ def preferred_storage_or_platform(site: Entity) -> Value | None:
     """Return the storage or platform that an override or a wish names for a site."""
     topics = ("host_storage", "platform")
     named = [
-        *(own.option for topic in topics for own in site.overrides if own.decision == topic),
+        *(
+            override.option
+            for topic in topics
+            for override in site.overrides
+            if override.decision == topic
+        ),
         *(site.answers.get(f"wishes.{topic}", "none") for topic in topics),
     ]
     return next((option for option in named if option != "none"), None)

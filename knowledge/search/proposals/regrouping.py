@@ -133,9 +133,15 @@ def with_sites_joined(design: Design, pair: Pair) -> Design:
         site = with_edited_answers(site, {_ROUND_TRIP: round_trip})  # rules out nearer platforms
     return replace(
         design,
-        sites=tuple(site if own is main else own for own in design.sites if own is not annex),
+        sites=tuple(
+            site if candidate is main else candidate
+            for candidate in design.sites
+            if candidate is not annex
+        ),
         links=_links_after_joining(design, pair),
-        workloads=tuple(_workload_after_joining(design, own, pair) for own in design.workloads),
+        workloads=tuple(
+            _workload_after_joining(design, workload, pair) for workload in design.workloads
+        ),
     )
 
 
@@ -154,9 +160,12 @@ def answers_replaced_by_joining(
         for key, value in answers_to_keep(design, design.site(name)).items()
     ]
     compared += [
-        ReplacedAnswer(Point("workload", (own.name,), _COPY_WISH), own.answers[_COPY_WISH], None)
-        for own in design.workloads
-        if _COPY_WISH in own.answers and _COPY_WISH not in joined.workload(own.name).answers
+        ReplacedAnswer(
+            Point("workload", (workload.name,), _COPY_WISH), workload.answers[_COPY_WISH], None
+        )
+        for workload in design.workloads
+        if _COPY_WISH in workload.answers
+        and _COPY_WISH not in joined.workload(workload.name).answers
     ]
     compared += _link_answers_before_and_after(design, pair, joined)
     return tuple(answer for answer in compared if answer.was != answer.now)
@@ -190,13 +199,18 @@ def designs_with_sites_joined(
     )
     by_array = _prefers_mirrored_arrays(design, pair, site)
     for condition, answers in _storage_choices_for_two_locations(site, by_array=by_array):
-        sites = (with_edited_answers(own, answers) if own is site else own for own in joined.sites)
+        sites = (
+            with_edited_answers(candidate, answers) if candidate is site else candidate
+            for candidate in joined.sites
+        )
         yield condition, replace(joined, sites=tuple(sites), workloads=workloads)
 
 
 def _prefers_mirrored_arrays(design: Design, pair: Pair, joined: Entity) -> bool:
     """Tell whether a workload asks for them, or new FC arrays are mirrored as proposed ones."""
-    wishes = {own.answers.get(_COPY_WISH) for name in pair for own in design.workloads_at(name)}
+    wishes = {
+        workload.answers.get(_COPY_WISH) for name in pair for workload in design.workloads_at(name)
+    }
     return not wishes.isdisjoint(copy_kind_ids_with_trait(CopyTrait.NEEDS_ARRAYS)) or (
         joined.answers.get(f"{STORAGE}fc-san") == "yes" and not has_existing_storage(joined)
     )

@@ -262,7 +262,9 @@ def _is_copy_or_recovery_site_refused(advice: Advice) -> bool:
     sites = {site.name for site in design.sites if is_recovery_site(design, site)}
     recovery = {("site", name) for name in sites}
     recovery |= {
-        ("workload", name) for name, own in blueprint.workloads.items() if own.site in sites
+        ("workload", name)
+        for name, workload in blueprint.workloads.items()
+        if workload.site in sites
     }
     return any(
         (obstacle.subject, obstacle.name) in recovery or obstacle.decision.startswith("second_copy")

@@ -60,12 +60,16 @@ def signed_proposal(design: Design) -> Proposed | None:
     entities = [*signed_entities(design, signed)]
     signed = replace(
         signed,
-        sites=tuple(own.was for own in entities if own.kind == "site"),
-        workloads=tuple(own.was for own in entities if own.kind == "workload"),
+        sites=tuple(entity.was for entity in entities if entity.kind == "site"),
+        workloads=tuple(entity.was for entity in entities if entity.kind == "workload"),
     )
     if _entity_counts(signed) != _entity_counts(design):
         return None
-    proposed = {f"{own.kind}:{own.now.name}": own.proposed for own in entities if own.proposed}
+    proposed = {
+        f"{entity.kind}:{entity.now.name}": entity.proposed
+        for entity in entities
+        if entity.proposed
+    }
     keeps_adopted = all(
         answers.items() <= proposed.get(entity, {}).items()
         for entity, answers in effective_adopted_answers_by_entity(design).items()
@@ -107,9 +111,9 @@ def _signed_and_present(
     for questions, is_conclusive in ((_RECOGNISED_BY, True), (_KIND, False)):
         paired = {entity.name for entity in pairs.values()}
         renamed: dict[object, list[Entity]] = {}
-        for entity in (own for own in reversed(signed) if own.name not in paired):
+        for entity in (candidate for candidate in reversed(signed) if candidate.name not in paired):
             renamed.setdefault(tuple(map(entity.answers.get, questions)), []).append(entity)
-        for entity in (own for own in present if own.name not in pairs):
+        for entity in (candidate for candidate in present if candidate.name not in pairs):
             alike = renamed.get(tuple(map(entity.answers.get, questions)))
             if alike and (is_conclusive or _keeps_most_answers(alike[-1], entity)):
                 pairs[entity.name] = alike.pop()

@@ -34,33 +34,33 @@ LOSING_NOTHING = tuple(
         then=then,
         cites=records,
     )
-    for where, own, loss, conditions in _COVERED
+    for where, option, loss, conditions in _COVERED
     for name, threshold, then, records in (
         (
             "availability_group_loses_nothing_by_synchronous_commit",
             _ASYNCHRONOUS,
-            own.task("set-synchronous-commit"),
+            option.task("set-synchronous-commit"),
             ("ag-synchronous-commit-loses-nothing", _ASYNCHRONOUS),
         ),
         (
             "synchronous_commit_lapses_without_a_secondary",
             _ASYNCHRONOUS,
-            own.finding_if_taken("synchronous-commit-can-lapse", WARNING),
+            option.finding_if_taken("synchronous-commit-can-lapse", WARNING),
             (_LAPSE, _ASYNCHRONOUS, "ag-session-times-out"),
         ),
         (
             "commits_can_be_made_to_wait_for_a_secondary",
             _ASYNCHRONOUS,
-            own.finding_if_taken("commits-can-demand-a-secondary"),
+            option.finding_if_taken("commits-can-demand-a-secondary"),
             ("ag-commits-can-demand-a-secondary", _LAPSE, _ASYNCHRONOUS),
         ),
         (
             "dag_mounts_with_logs_missing",
             _DIAL,
-            own.finding_if_taken("dag-may-lose-logs", WARNING),
+            option.finding_if_taken("dag-may-lose-logs", WARNING),
             (_DIAL,),
         ),
-        ("dag_can_wait_for_all_logs", _DIAL, own.task("choose-mount-dial"), (_DIAL,)),
+        ("dag_can_wait_for_all_logs", _DIAL, option.task("choose-mount-dial"), (_DIAL,)),
     )
 )
 

@@ -217,13 +217,13 @@ BESIDE_THE_GUEST_LAYER = (
             f"replica_works_with_only_{which}_clustered",
             when(
                 target_kind=one_of("other-site"),
-                host_cluster_chosen=own,
+                host_cluster_chosen=primary,
                 target_host_cluster_chosen=target,
             ),
             then=HYPER_V_REPLICA.finding_if_taken("replica-one-side-clustered"),
             cites="replica-one-side-clustered",
         )
-        for which, own, target in (("the_primary_site", YES, NO), ("the_replica_site", NO, YES))
+        for which, primary, target in (("the_primary_site", YES, NO), ("the_replica_site", NO, YES))
     ),
     rule(
         "replica_works_like_database_mirroring",

@@ -48,30 +48,33 @@ RELEASES = in_stage(
     Stage.COPIES,
     *(
         rule(
-            f"no_machine_runs_on_{own.lower()}_and_the_release_of_the_replica",
-            when(**_conditions_for_primary_and_replica_releases((own,), others)),
+            f"no_machine_runs_on_{primary.lower()}_and_the_release_of_the_replica",
+            when(**_conditions_for_primary_and_replica_releases((primary,), others)),
             then=tuple(copy.objection(NOT_SUPPORTED) for copy in _COPIES_OF_MACHINES),
             cites="no-machine-version-for-2012r2-and-2022",
         )
-        for own, others in _APART.items()
+        for primary, others in _APART.items()
     ),
     *(
         rule(
-            f"replica_of_{own}_machines_lies_on_an_older_release",
-            when(vms_may_exist=YES, **_conditions_for_primary_and_replica_releases((own,), others)),
+            f"replica_of_{primary}_machines_lies_on_an_older_release",
+            when(
+                vms_may_exist=YES,
+                **_conditions_for_primary_and_replica_releases((primary,), others),
+            ),
             then=_MAY_NOT_START,
             cites="replica-host-runs-the-machine-version",
         )
-        for own, others in _releases_sharing_a_vm_version("<")
+        for primary, others in _releases_sharing_a_vm_version("<")
     ),
     *(
         rule(
-            f"machines_on_{own}_take_the_version_of_the_older_release",
-            when(**_conditions_for_primary_and_replica_releases((own,), others)),
+            f"machines_on_{primary}_take_the_version_of_the_older_release",
+            when(**_conditions_for_primary_and_replica_releases((primary,), others)),
             then=_KEEP_VERSION,
             cites="replica-host-runs-the-machine-version",
         )
-        for own, others in _releases_sharing_a_vm_version("<")
+        for primary, others in _releases_sharing_a_vm_version("<")
     ),
     *(
         rule(
@@ -84,12 +87,12 @@ RELEASES = in_stage(
     ),
     *(
         rule(
-            f"way_back_to_{own.lower()}_takes_the_older_version",
-            when(**_conditions_for_primary_and_replica_releases((own,), others)),
+            f"way_back_to_{primary.lower()}_takes_the_older_version",
+            when(**_conditions_for_primary_and_replica_releases((primary,), others)),
             then=HYPER_V_REPLICA.task("keep-machine-version"),
             cites="replica-host-runs-the-machine-version",
         )
-        for own, others in _releases_sharing_a_vm_version(">")
+        for primary, others in _releases_sharing_a_vm_version(">")
     ),
     rule(
         "upgrade_leaves_the_replica_on_an_older_release",

@@ -200,7 +200,9 @@ def _offsite_restore_recoveries(
     queue = sorted((workload for workload, _ in protected), key=lambda workload: due[workload.name])
     restored_by = megabytes_restored_by_deadline(blueprint, site, due)
     unsized = [
-        own.name for own in queue if any(size.disk is None for size in sizes_to_restore(own))
+        queued.name
+        for queued in queue
+        if any(size.disk is None for size in sizes_to_restore(queued))
     ][:MAX_NAMED]
     backup = blueprint.sites[site].backup.offsite
     for workload, copy in protected:

@@ -99,7 +99,8 @@ def _check_recovery_points(blueprint: Blueprint, statement: Statement) -> _Resul
 def _check_nodes_on_separate_hosts(blueprint: Blueprint, statement: Statement) -> _Result | None:
     workload = blueprint.workloads[statement.key.name]
     nodes = sum(
-        len(own.machines_in_roles(Role.MEMBER)) for own in blueprint.with_neighbours(workload)
+        len(neighbour.machines_in_roles(Role.MEMBER))
+        for neighbour in blueprint.with_neighbours(workload)
     )
     if nodes == 1:
         return _Result(Status.MET, "only-one-node")

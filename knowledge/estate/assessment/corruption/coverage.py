@@ -63,12 +63,12 @@ def offsite_backup_holding(blueprint: Blueprint, workload: Workload) -> OffsiteB
     """Return the off-site backup that has all data of a workload, if there is one."""
     subjects = (("workload", workload.name), ("site", workload.site))
     gaps = (
-        (own.subject, own.name) in subjects
-        and own.effect.status == "not-met"
+        (denial.subject, denial.name) in subjects
+        and denial.effect.status == "not-met"
         and not {Mechanism.RESTORE_BACKUP, Mechanism.RESTORE_CLEAN_BACKUP}.isdisjoint(
-            own.effect.via
+            denial.effect.via
         )
-        for own in blueprint.denials
+        for denial in blueprint.denials
     )
     is_whole = is_backed_up_offsite(blueprint, workload) and not any(gaps)
     return blueprint.sites[workload.site].backup.offsite if is_whole else None

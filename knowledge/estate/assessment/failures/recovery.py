@@ -221,8 +221,8 @@ def _site_loss_means_both_buildings(blueprint: Blueprint, workload: Workload) ->
     if named in (*blueprint.sites, "none"):
         return named != "none"
     if any(
-        own.copy and own.copy.is_on_another_cluster and own.copy.is_by_application
-        for own in blueprint.with_neighbours(workload)
+        neighbour.copy and neighbour.copy.is_on_another_cluster and neighbour.copy.is_by_application
+        for neighbour in blueprint.with_neighbours(workload)
     ):
         return True  # the controllers of a site share that partner
     others = (site for site in blueprint.sites.values() if site.name != workload.site)
@@ -294,8 +294,10 @@ def _provider_delay_if_any(name: str, shown: Trial, trials: Sequence[Trial]) -> 
     """
     if not (provider := shown.worst[name].provider or shown.best[name].provider):
         return None
-    own = (sorted((trial.best[name].own_outage, trial.worst[name].own_outage)) for trial in trials)
-    low, high = max(own, key=lambda span: span[1])
+    own_outages = (
+        sorted((trial.best[name].own_outage, trial.worst[name].own_outage)) for trial in trials
+    )
+    low, high = max(own_outages, key=lambda span: span[1])
     return Wait(provider, (low, high))
 
 
@@ -305,8 +307,10 @@ def _data_loss_reason(outcome: Outcome) -> str:
     if outcome.loss_provider and not outcome.loss_reason:
         return Cause.PROVIDER_LOSES_DATA
     if outcome.loss == inf:
-        own = (step.cause for step in outcome.steps if not step.provider)
-        return next((cause for cause in own if cause is Cause.NO_ROOM_AT_TARGET), Cause.NO_COPY)
+        own_causes = (step.cause for step in outcome.steps if not step.provider)
+        return next(
+            (cause for cause in own_causes if cause is Cause.NO_ROOM_AT_TARGET), Cause.NO_COPY
+        )
     return outcome.loss_reason or (Cause.COPY_LAGS if outcome.loss else "nothing-lost")
 
 

@@ -248,11 +248,11 @@ def _with_ports_of_devices(blueprint: Blueprint, site: str, ports: Counter[str])
     Releases up to 1.7 counted only the backup store. A count that they signed stays while it holds.
     """
     former, present = ports.copy(), ports.copy()
-    for part, own, _ in new_devices_at(blueprint, site):
-        if own.quantity and own.network != STORAGE:
-            present[own.speed] += part.count * own.quantity
+    for part, device_ports, _ in new_devices_at(blueprint, site):
+        if device_ports.quantity and device_ports.network != STORAGE:
+            present[device_ports.speed] += part.count * device_ports.quantity
             if part.kind is PartKind.BACKUP_STORE:
-                former[own.speed] += own.quantity
+                former[device_ports.speed] += device_ports.quantity
     return former if former == Counter(blueprint.signed_switch_ports.get(site)) else present
 
 

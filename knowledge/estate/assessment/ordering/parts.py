@@ -178,13 +178,13 @@ def link_items(blueprint: Blueprint, site: str, links: Sequence[Replication]) ->
 def _new_link_item(
     blueprint: Blueprint, link: Replication, directions: Sequence[Replication]
 ) -> Item:
-    least = next_sold_mbps(max(own.least_needed for own in directions))
+    least = next_sold_mbps(max(direction.least_needed for direction in directions))
     least = max(least, least_mbps_of_new_link(blueprint, link.source, link.target))
     return Item(
         site=link.source,
         kind=Kind.LINE,
         count=max(1, link.sold_mbps),
-        at_least=any(own.left_out for own in directions),
+        at_least=any(direction.left_out for direction in directions),
         details=(("to", link.target),),
         above_least=max(0, link.sold_mbps - least),
     )
@@ -329,7 +329,7 @@ def _array_and_capacity_items(
 
 def _azure_items(blueprint: Blueprint, part: Part) -> Iterator[Item]:
     workloads = (blueprint.workloads[name] for name in part.workloads)
-    machines = [vm for own in workloads for vm in own.machines_in_roles(Role.MEMBER)]
+    machines = [vm for workload in workloads for vm in workload.machines_in_roles(Role.MEMBER)]
     terabytes = terabytes_with_growth(blueprint, machines)
     yield Item(
         part.site, Kind.AZURE_CAPACITY, terabytes, at_least=not all(vm.size.disk for vm in machines)

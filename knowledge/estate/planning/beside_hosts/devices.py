@@ -65,7 +65,7 @@ def _ownership_of_device(
 
 
 def _has_share_for_hosts(site: str, place: Place, parts: Iterable[Part]) -> bool:
-    return any(own.clusters for own in new_witness_shares(site, parts) if own.place == place)
+    return any(share.clusters for share in new_witness_shares(site, parts) if share.place == place)
 
 
 def _dag_finds_only_nas(

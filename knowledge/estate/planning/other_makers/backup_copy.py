@@ -88,15 +88,15 @@ def _with_copies(blueprint: Blueprint, copies: Mapping[str, OffsiteBackup]) -> B
         backup = replace(sites[site].backup, offsite=copy, is_copied=True, copy_place=place)
         sites[site] = replace(sites[site], backup=backup)
         for name in copy.restored:
-            if own := workloads[name].offsite:
-                own = replace(
-                    own,
+            if offsite := workloads[name].offsite:
+                offsite = replace(
+                    offsite,
                     interval_s=copy.age_s,
                     restore_mb_s=copy.restore_mb_s,
                     lead_s=copy.lead_s,
                     sent_every_s=copy.interval_s,
                 )
-                workloads[name] = replace(workloads[name], offsite=own)
+                workloads[name] = replace(workloads[name], offsite=offsite)
     return replace(blueprint, sites=sites, workloads=workloads)
 
 

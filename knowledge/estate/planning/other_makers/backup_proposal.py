@@ -94,7 +94,9 @@ def with_backup_stores_and_log_backups(blueprint: Blueprint, advice: Advice) -> 
         backup = replace(
             backup,
             store=state,
-            capped=tuple(own.name for own in here if _is_retention_capped(advice, own)),
+            capped=tuple(
+                workload.name for workload in here if _is_retention_capped(advice, workload)
+            ),
         )
         backups[site] = backup_with_network_traffic(backup, blueprint, site, answers[site])
     return _with_site_backups_replaced(blueprint, backups)
@@ -148,10 +150,16 @@ def _site_backups_with_guest_jobs(blueprint: Blueprint, advice: Advice) -> dict[
     for site, names in blueprint.workloads_by_site.items():
         here = [blueprint.workloads[name] for name in sorted(names)]
         logs = {
-            own.name: log for own in here if (log := _scheduled_log_backup(blueprint, own, advice))
+            workload.name: log
+            for workload in here
+            if (log := _scheduled_log_backup(blueprint, workload, advice))
         }
-        shared = tuple(own.name for own in here if _backs_up_shared_data(advice, own))
-        inside = tuple(own.name for own in here if _is_excepted_from_host_backup(advice, own))
+        shared = tuple(
+            workload.name for workload in here if _backs_up_shared_data(advice, workload)
+        )
+        inside = tuple(
+            workload.name for workload in here if _is_excepted_from_host_backup(advice, workload)
+        )
         if logs or shared or inside:
             backups[site] = replace(
                 blueprint.sites[site].backup, logs=logs, shared_in_guests=shared, in_guests=inside

@@ -68,7 +68,9 @@ def _needed_replica_settings(advice: Advice, workload: Workload, copy: Copy) -> 
         weakest["replica_authentication"] = "kerberos"
     for topic, weak in weakest.items():
         options = advice.decision(topic, workload.name).options
-        if any(own.id == weak and own.high is not Verdict.NOT_SUPPORTED for own in options):
+        if any(
+            option.id == weak and option.high is not Verdict.NOT_SUPPORTED for option in options
+        ):
             yield topic
 
 
@@ -82,7 +84,7 @@ def rpos_served_by_copy(advice: Advice, workload: Workload, copy: Copy) -> list[
         served.append("tolerated.loss")
     limits = [answers.workloads[workload.name][question] for question in served]
     limits += (limit.answer for limit in answers.dependants_limits.get(workload.name, ()))
-    rpos = ((own.question.id, stated_number_or_none(own.value)) for own in limits)
+    rpos = ((answer.question.id, stated_number_or_none(answer.value)) for answer in limits)
     return [(question, rpo) for question, rpo in rpos if question in served and rpo is not None]
 
 

@@ -70,7 +70,11 @@ def unused_link_questions(blueprint: Blueprint, link: Link) -> Iterator[str]:
     ends = frozenset(link.between)
     if ends not in blueprint.links:
         yield "replica_mbps"
-    hops = (hop for own in blueprint.workloads.values() for hop in blueprint.replication_hops(own))
+    hops = (
+        hop
+        for workload in blueprint.workloads.values()
+        for hop in blueprint.replication_hops(workload)
+    )
     carries_backups = any(
         (place := site.backup.copy_place) and ends == {name, place.site}
         for name, site in blueprint.sites.items()

@@ -115,11 +115,13 @@ def _was_signed_in_azure(design: Design, name: str) -> bool:
 def _with_dhcp_restored_beside_its_clients(advice: Advice, protection: Proposed) -> Proposed:
     """Add a restore for the DHCP servers of sites that recover from the backup, not in Azure."""
     result, workloads = dict(protection), blueprint_of(advice).workloads.values()
-    for server in (own for own in workloads if own.is_left_to_azure):
+    for server in (workload for workload in workloads if workload.is_left_to_azure):
         kinds = {
-            protection.get(f"workload:{own.name}", {}).get("wishes.second_copy", own.offsite.kind)
-            for own in workloads
-            if own.site == server.site and own.offsite
+            protection.get(f"workload:{workload.name}", {}).get(
+                "wishes.second_copy", workload.offsite.kind
+            )
+            for workload in workloads
+            if workload.site == server.site and workload.offsite
         }
         if kinds == {BACKUP_RESTORE}:
             key = f"workload:{server.name}"
@@ -164,4 +166,4 @@ def _was_signed_without_other_site(design: Design, name: str) -> bool:
     signed, site = binding_signed_design(design), binding_signed_site(design, name)
     if signed is None or site is None:
         return False
-    return all(TARGET not in own.answers for own in signed.workloads_at(site.name))
+    return all(TARGET not in workload.answers for workload in signed.workloads_at(site.name))

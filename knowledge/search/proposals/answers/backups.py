@@ -81,10 +81,12 @@ def with_guest_backups(advice: Advice, pool: AdvicePool) -> Advice:
     for denial, question in denials:
         workload = design.workload(denial.name)
         site = design.site(blueprint.workloads[denial.name].site)
-        own = SHARED_METHOD if question == SHARED_METHOD else WORKLOAD_METHOD
-        is_open = is_unanswered(site.answers, METHOD) and is_unanswered(workload.answers, own)
+        method_key = SHARED_METHOD if question == SHARED_METHOD else WORKLOAD_METHOD
+        is_open = is_unanswered(site.answers, METHOD) and is_unanswered(
+            workload.answers, method_key
+        )
         is_ours = blueprint.sites[site.name].backup.store is Ownership.NEW and is_new_site(site)
         if is_open and is_ours and workload.name in required:
             key = f"workload:{workload.name}"
-            proposed[key] = {**proposed.get(key, {}), own: IN_GUESTS}
+            proposed[key] = {**proposed.get(key, {}), method_key: IN_GUESTS}
     return pool.advise(with_proposed_answers(design, proposed)) if proposed else advice

@@ -91,16 +91,16 @@ def _without_needless_replicas(design: Design) -> Design:
     """Withdraw the proposed replicas of controllers at a site that gets a running controller."""
     proposed = dict(design.proposed)
     for workload in design.workloads:
-        own = proposed.get(key := f"workload:{workload.name}", {})
+        answers = proposed.get(key := f"workload:{workload.name}", {})
         if (
-            TARGET in own
+            TARGET in answers
             and _has_replica_beside_controller(design, workload)
             and not has_stated_copy_preferences(workload)
             and not preferred_copy_kinds(workload)
             and not _was_signed_with_needless_replica(design, workload)
         ):
             del proposed[key]
-            if others := {name: word for name, word in own.items() if name != TARGET}:
+            if others := {name: word for name, word in answers.items() if name != TARGET}:
                 proposed[key] = others
     return replace(design, proposed=proposed)
 
@@ -167,7 +167,9 @@ def _with_one_remote_partner(design: Design) -> Design:
     """Withdraw the proposed copy of each controller whose neighbour has a partner at that site."""
     served: set[tuple[Value, Value, str]] = set()
     proposed = dict(design.proposed)
-    controllers = (own for own in design.workloads if own.answers.get("product") == CONTROLLER)
+    controllers = (
+        workload for workload in design.workloads if workload.answers.get("product") == CONTROLLER
+    )
     for workload in sorted(controllers, key=_is_copy_open):  # a stated copy serves the others
         answers = answers_with_proposals(design, "workload", workload)
         if (

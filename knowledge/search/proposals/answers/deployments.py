@@ -166,7 +166,14 @@ def _answers_for_own_replication(design: Design, workload: Entity) -> Mapping[st
         # A restart is too slow, so the deployment has to protect within the site as well.
         local = deployments_providing_method(design, workload, "application")
         local |= deployments_providing_method(design, workload, "guest-cluster")
-        best = next((own for own in (deployment, *others) if local.get(own) == "recommended"), "")
+        best = next(
+            (
+                candidate
+                for candidate in (deployment, *others)
+                if local.get(candidate) == "recommended"
+            ),
+            "",
+        )
         if best in others:
             return {DEPLOYMENT: best}
     target = answers_with_proposals(design, "workload", workload).get("second_copy.site")

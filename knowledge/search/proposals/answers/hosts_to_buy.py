@@ -114,10 +114,12 @@ def _calculate_host_count_and_size(
     if bought and (models := _host_models_from_answers(main)):
         # Sized as if no size were specified, so that naming a proposed size changes nothing.
         free = replace(terms, wanted=Wanted())
-        own = (
+        own_plan = (
             plan if terms.wanted == free.wanted else _plan_for_hosts(batches, free, answers, count)
         )
-        shared = plan_with_main_site_models(models, own, batches, free, fixed=count is not None)
+        shared = plan_with_main_site_models(
+            models, own_plan, batches, free, fixed=count is not None
+        )
         plan = shared if _has_wanted_sizes(shared, terms.wanted) else plan
     if not bought:
         plan = tuple(PlannedCluster(cluster.group, cluster.hosts) for cluster in plan)

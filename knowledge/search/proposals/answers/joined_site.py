@@ -119,15 +119,15 @@ def _can_share_kind_of_storage(main: Entity, annex: Entity) -> bool:
 
 def _cautious_answer(main: Entity, question: str, other: Value) -> Value:
     """Return the main site's answer or the ``other``, whichever promises less or asks for more."""
-    own, ranked = main.answers.get(question), _WEAKEST_FIRST.get(question, ())
-    if own in ranked:
-        return next(word for word in ranked if word in (own, other))
-    if own is None or is_open_to_proposal(main.answers, question):
+    answer, ranked = main.answers.get(question), _WEAKEST_FIRST.get(question, ())
+    if answer in ranked:
+        return next(word for word in ranked if word in (answer, other))
+    if answer is None or is_open_to_proposal(main.answers, question):
         return other
-    if isinstance(own, int) and isinstance(other, int):
-        return max(own, other) if question in _LARGER_COUNTS else min(own, other)
+    if isinstance(answer, int) and isinstance(other, int):
+        return max(answer, other) if question in _LARGER_COUNTS else min(answer, other)
     # Any other default is the sound case, or asks for nothing.
-    return other if own == by_id("site")[question].default else own
+    return other if answer == by_id("site")[question].default else answer
 
 
 def _second_array_answer(main: Entity, annex: Entity) -> dict[str, Value]:

@@ -199,10 +199,10 @@ def _are_related(advice: Advice, site: str, target: str) -> bool:
 def with_restore_where_peers_do_not_serve(advice: Advice, protection: Proposed) -> Proposed:
     """Return the protection with a restore of the uncopied controllers that a disaster stops."""
     result, blueprint = dict(protection), blueprint_of(advice)
-    for name, own in blueprint.workloads.items():
-        if own.product != CONTROLLER or own.copy or own.offsite:
+    for name, workload in blueprint.workloads.items():
+        if workload.product != CONTROLLER or workload.copy or workload.offsite:
             continue
-        if resolved_answers_of(advice).sites[own.site][OFFSITE_BACKUP].value != "yes":
+        if resolved_answers_of(advice).sites[workload.site][OFFSITE_BACKUP].value != "yes":
             continue
         is_missed = any(
             row.event is Event.SITE and row.status in MISSED

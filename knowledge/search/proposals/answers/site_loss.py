@@ -79,7 +79,11 @@ def with_database_copies_for_proposed_deployments(design: Design) -> Design:
         if workload.answers.get("product") == CONTROLLER
         and answers_with_proposals(design, "workload", workload).get(SURVIVE) == "yes"
     }
-    copies = [own for own in propose_copies_for_site_loss(design).items() if own[0] not in settled]
+    copies = [
+        proposal
+        for proposal in propose_copies_for_site_loss(design).items()
+        if proposal[0] not in settled
+    ]
     return with_proposed_answers(
         design, {name: {**answers, **design.proposed.get(name, {})} for name, answers in copies}
     )
@@ -161,7 +165,10 @@ def _workloads_signed_as_restored(design: Design) -> set[str]:
         site.name
         for site in design.sites
         if site.name in sites
-        if all(site_answers(own).get("offsite.backup") == "yes" for own in (site, sites[site.name]))
+        if all(
+            site_answers(compared).get("offsite.backup") == "yes"
+            for compared in (site, sites[site.name])
+        )
     }
     workloads = signed_entities_by_present_name(signed.workloads, design.workloads)
     return {

@@ -53,7 +53,9 @@ def propose_1_gbps_network_if_tiny(advice: Advice, site: Entity) -> dict[str, Va
 
 def proposed_ports_suit_restores(basis: Advice, advice: Advice) -> bool:
     """Tell whether the ports proposed from ``basis`` still suit the off-site backups."""
-    before, now = (sites_restoring_through_fast_ports(blueprint_of(own)) for own in (basis, advice))
+    before, now = (
+        sites_restoring_through_fast_ports(blueprint_of(compared)) for compared in (basis, advice)
+    )
     return all(
         propose_1_gbps_network_if_tiny(basis, site) == propose_1_gbps_network_if_tiny(advice, site)
         for site in map(advice.design.site, before ^ now)

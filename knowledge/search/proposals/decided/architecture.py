@@ -49,21 +49,21 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
     lacks_partner = any(map(_has_given_up_outside_controller, entities))
     joined = _sites_joined_since_signing(entities) if len(design.sites) < len(signed.sites) else ()
     replaced = proposals_replaced_since_signing(design)
-    for own in entities:
-        site = own.now.name if own.kind == "site" else own.now.answers.get("site")
-        if site in joined or (lacks_partner and _is_lone_controller(own.was.answers)):
+    for paired in entities:
+        site = paired.now.name if paired.kind == "site" else paired.now.answers.get("site")
+        if site in joined or (lacks_partner and _is_lone_controller(paired.was.answers)):
             continue
-        was, now = own.was.answers, {**own.now.answers, **own.proposed}
+        was, now = paired.was.answers, {**paired.now.answers, **paired.proposed}
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
-        absent = (key for key in optional if key in by_id(own.kind) and is_unanswered(was, key))
-        is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(own)
-        owner = own.kind, (own.now.name,) if own.now.name else ()
+        absent = (key for key in optional if key in by_id(paired.kind) and is_unanswered(was, key))
+        is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(paired)
+        owner = paired.kind, (paired.now.name,) if paired.now.name else ()
         answers = {
             key: value
-            for key, value in (dict.fromkeys(absent) | architecture_in(own.proposed)).items()
+            for key, value in (dict.fromkeys(absent) | architecture_in(paired.proposed)).items()
             if is_same or key in SAFEGUARDS
             if (owner, key) not in replaced
-            if holds_after_edit(key, edited, is_workload=own.kind == "workload")
+            if holds_after_edit(key, edited, is_workload=paired.kind == "workload")
         }
         yield owner, answers
 
@@ -71,14 +71,15 @@ def signed_architecture(design: Design) -> Iterator[tuple[Owner, dict[str, Value
 def _sites_joined_since_signing(entities: Iterable[SignedEntity]) -> set[str]:
     """Return the sites that now span a former site. That is another variant than the signed one."""
     return {
-        own.now.name
-        for own in entities
-        if own.was.answers.get(TWO_PLACES) != "yes" and "places.second_name" in own.now.answers
+        entity.now.name
+        for entity in entities
+        if entity.was.answers.get(TWO_PLACES) != "yes"
+        and "places.second_name" in entity.now.answers
     }
 
 
-def _has_given_up_outside_controller(own: SignedEntity) -> bool:
-    was, now = (entity.answers.get("local_controller") for entity in (own.was, own.now))
+def _has_given_up_outside_controller(paired: SignedEntity) -> bool:
+    was, now = (entity.answers.get("local_controller") for entity in (paired.was, paired.now))
     return was in ("server", "add") and now == "listed"
 
 
@@ -86,17 +87,17 @@ def _is_lone_controller(answers: Mapping[str, Value]) -> bool:
     return answers.get("product") == CONTROLLER and is_unanswered(answers, "deployment")
 
 
-def _has_same_members_and_overrides(own: SignedEntity) -> bool:
+def _has_same_members_and_overrides(paired: SignedEntity) -> bool:
     was, now = (
         (
             len(entity.machines),
             [
                 (one.decision, one.option)
                 for one in entity.overrides
-                if own.kind == "workload" or one.decision in ("platform", "host_storage")
+                if paired.kind == "workload" or one.decision in ("platform", "host_storage")
             ],
         )
-        for entity in (own.was, own.now)
+        for entity in (paired.was, paired.now)
     )
     return was == now
 
@@ -104,7 +105,7 @@ def _has_same_members_and_overrides(own: SignedEntity) -> bool:
 def _parts_open_to_decision(signed: Design, *, is_before_1_7: bool) -> Iterator[str]:
     """Yield the parts that a signed design had a use for, so that their absence was signed too."""
     yield from ("deployment", "offsite.new_store")
-    if any(own.answers.get("product") == CONTROLLER for own in signed.workloads):
+    if any(workload.answers.get("product") == CONTROLLER for workload in signed.workloads):
         yield "local_controller"
     if any(signed.workloads_copied_to(site.name) for site in signed.sites):
         yield "replication_encryption"

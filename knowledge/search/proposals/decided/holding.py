@@ -45,15 +45,15 @@ def decided_answers(design: Design) -> Decided:
     """Return what is decided and not answered otherwise since. The later decision wins."""
     decided, owners = dict(signed_architecture(design)), owners_by_address(design)
     for _, reply in sorted(design.own_words.replies.items()):
-        for own in reply.held if reply.held and design_agrees_with(design, reply) else ():
-            holder = owners.get((own.entity, own.names))
+        for held in reply.held if reply.held and design_agrees_with(design, reply) else ():
+            holder = owners.get((held.entity, held.names))
             if (
                 holder
-                and own.question in by_id(own.entity)
-                and not _is_kept_option_overruled(reply, own, holder.answers)
+                and held.question in by_id(held.entity)
+                and not _is_kept_option_overruled(reply, held, holder.answers)
             ):
-                decided.setdefault((own.entity, own.names), {})[own.question] = recorded_value(
-                    own, own.value
+                decided.setdefault((held.entity, held.names), {})[held.question] = recorded_value(
+                    held, held.value
                 )
     found = {}
     for owner, entity in owners.items():
