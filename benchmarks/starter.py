@@ -68,5 +68,5 @@ def _suite_seconds(arguments: list[str]) -> float:
 
 
 def _environment(root: Path) -> dict[str, str]:
-    own = {"ADVISOR_VENV": ".venv", "XDG_CACHE_HOME": str(root.parent / "cache")}
-    return child_environment(os.environ | own)
+    overrides = {"ADVISOR_VENV": ".venv", "XDG_CACHE_HOME": str(root.parent / "cache")}
+    return child_environment(os.environ | overrides)

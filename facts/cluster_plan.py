@@ -111,7 +111,7 @@ def cluster_names_by_site(design: Design) -> dict[str, tuple[str, ...]]:
                 name += "+"
             taken.add(name)
             names[site].append(name)
-    return {site: tuple(own) for site, own in names.items()}
+    return {site: tuple(cluster_names) for site, cluster_names in names.items()}
 
 
 def fill_missing_sizes_from_group(plan: Plan) -> Plan:

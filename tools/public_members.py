@@ -142,9 +142,11 @@ def _classes_in(annotation: object, module: str) -> Iterator[type]:
 
 def _exported(module: str) -> list[str]:
     values = vars(import_module(module))
-    own = [name for name in values if name not in _imports(module) and not name.startswith("_")]
+    defined = [name for name in values if name not in _imports(module) and not name.startswith("_")]
     return [
-        name for name in (*own, *values.get("__all__", ())) if not inspect.ismodule(values[name])
+        name
+        for name in (*defined, *values.get("__all__", ()))
+        if not inspect.ismodule(values[name])
     ]
 
 

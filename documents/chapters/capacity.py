@@ -65,8 +65,8 @@ def capacity_section(context: Context) -> Iterator[str]:
     uses, clusters = utilisation_by_cluster(context.assessment), context.blueprint.clusters.values()
     today = percent_used_before_growth(context.assessment)
     alike = group_by_key(
-        (tuple(_load_rows_of_cluster(context, own, uses[own.name], today)), own.label)
-        for own in clusters
+        (tuple(_load_rows_of_cluster(context, cluster, uses[cluster.name], today)), cluster.label)
+        for cluster in clusters
     )
     rows = [
         [" " if index else shared_row_label(context, labels), *cells]
@@ -74,9 +74,9 @@ def capacity_section(context: Context) -> Iterator[str]:
         for index, cells in enumerate(lines)
     ]
     lines = list(_link_bandwidth_rows(context))
-    if sized := [own for own in clusters if uses[own.name].usages]:
+    if sized := [cluster for cluster in clusters if uses[cluster.name].usages]:
         yield _load_table_introduction(context, sized, uses)
-    elif any(vm.size.memory for own in context.workloads for vm in own.machines):
+    elif any(vm.size.memory for workload in context.workloads for vm in workload.machines):
         yield context.text("rationale.load.no-hosts")
     else:
         yield context.text("rationale.no-sizes")
@@ -102,8 +102,8 @@ def capacity_section(context: Context) -> Iterator[str]:
         yield context.text("load.no-room-to-grow", sites=context.display_names(tight, "site"))
     yield context.join_sentences(_long_first_copy_sentences(context))
     notes = {
-        own.label: list(_capacity_notes_on_cluster(context, own, uses[own.name]))
-        for own in clusters
+        cluster.label: list(_capacity_notes_on_cluster(context, cluster, uses[cluster.name]))
+        for cluster in clusters
     }
     yield from remarks_grouped_by_subject(context, notes, "site")
     yield from _blocks_on_sizing_by_measured_use(context)
@@ -226,7 +226,9 @@ def _blocks_on_sizing_by_measured_use(context: Context) -> Iterator[str]:
     It matters if the sizings differ in their outcome, or if the design does not use the first one.
     """
     compared = sizings(context.advice, mixed=False)
-    outcomes = {(own.status, own.hosts, own.cores, *own.licences.items()) for own in compared}
+    outcomes = {
+        (sizing.status, sizing.hosts, sizing.cores, *sizing.licences.items()) for sizing in compared
+    }
     texts = [escape(text) for text in measurement_summary_texts(context.advice, context.language)]
     if len(outcomes) == 1 and compared[0].chosen:
         sizes = [f"{sizing.volume_bytes / TB:,.1f}" for sizing in (compared[0], compared[-1])]
@@ -313,7 +315,10 @@ def _ordered_storage_capacity_text(context: Context, cluster: Cluster) -> str:
         for item in reversed(capacity_items)
     }
     terabytes = sum(by_media.values()) if array else ceil(size / TB)
-    users = sum(own.storage.array_kind == array for own in blueprint.clusters_at(cluster.site))
+    users = sum(
+        other_cluster.storage.array_kind == array
+        for other_cluster in blueprint.clusters_at(cluster.site)
+    )
     key = "load.ordered.shared" if array and users > 1 else "load.ordered"
     return context.text(
         key,

@@ -61,8 +61,10 @@ def edition(context: Context) -> Edition:
 
 def byline(context: Context) -> str:
     """Return the line below the title, with customer, author, version and date."""
-    own = edition(context)
-    return " \\| ".join(filter(None, (own.customer, own.author, own.version, own.date)))
+    title_page = edition(context)
+    return " \\| ".join(
+        filter(None, (title_page.customer, title_page.author, title_page.version, title_page.date))
+    )
 
 
 def revision_history_table(context: Context, *, always: bool = False) -> Iterator[str]:
@@ -251,8 +253,10 @@ def _changes_section_blocks(context: Context) -> Iterator[str]:
     ]
     rows = [
         [" " if number else context.text(f"revision.kind.{kind}"), *cells]
-        for kind, own in changes.changes_by_kind.items()
-        for number, cells in enumerate(_change_rows_up_to_limit(context, own, MAX_ROWS[kind]))
+        for kind, changes_of_kind in changes.changes_by_kind.items()
+        for number, cells in enumerate(
+            _change_rows_up_to_limit(context, changes_of_kind, MAX_ROWS[kind])
+        )
     ]
     if rows:
         yield from context.table_with_caption(context.text("revision.caption"), head, rows)

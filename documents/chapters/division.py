@@ -104,8 +104,8 @@ def _reason_for_separate_cluster(context: Context, cluster: Cluster, sources: li
     is_asked = (
         _is_cluster_division_stated(context, cluster)
         or any(
-            same_name(requested_group_and_cluster_number(design, own.name)[0]) == purpose
-            for own in context.workloads
+            same_name(requested_group_and_cluster_number(design, workload.name)[0]) == purpose
+            for workload in context.workloads
         )
         or (cluster.purpose == SQL and given.get("clusters.databases") == "separate")
         or (is_source and given.get("clusters.by_source") == "all")

@@ -53,9 +53,9 @@ def _table_of_limits_missing_from_page_one(context: Context) -> Iterator[str]:
     rows = (
         [
             _format_system_names(context, names),
-            *(allowed_outage_and_loss_text(limit, context.language) for limit in own),
+            *(allowed_outage_and_loss_text(limit, context.language) for limit in row_limits),
         ]
-        for own, names in limits.workloads.items()
+        for row_limits, names in limits.workloads.items()
     )
     yield context.text_introducing_next_table("effects.limits.about")
     yield from context.table_with_caption(context.text("effects.limits"), head, rows)

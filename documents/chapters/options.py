@@ -86,16 +86,20 @@ def remarks_grouped_by_subject(
     Sentences that hold for all names come first, as a paragraph. The others follow as a bullet list
     that says for whom they hold.
     """
-    names = group_by_key((text, name) for name, own in texts.items() for text in dict.fromkeys(own))
-    alike = group_by_key((tuple(own), text) for text, own in names.items() if text)
+    names = group_by_key(
+        (text, name)
+        for name, subject_texts in texts.items()
+        for text in dict.fromkeys(subject_texts)
+    )
+    alike = group_by_key((tuple(holders), text) for text, holders in names.items() if text)
     yield context.join_sentences(alike.pop(tuple(texts), ()))
     yield bullets(
         context.text(
             "settings.remark",
-            whom=context.display_names(own, subject, start=True),
+            whom=context.display_names(holders, subject, start=True),
             text=context.join_sentences(sentences),
         )
-        for own, sentences in alike.items()
+        for holders, sentences in alike.items()
     )
 
 
@@ -122,7 +126,9 @@ def open_or_no_acceptable_option_text(context: Context, decision: DecisionTaken)
         built = context.built_choice(decision).option
         # the pairs of layers are too many to name
         candidates = () if decision.topic == "pair" else decision.racing
-        rivals = (context.option_name(decision.topic, own) for own in candidates if own != built)
+        rivals = (
+            context.option_name(decision.topic, rival) for rival in candidates if rival != built
+        )
         if named := [context.text("rationale.quoted", text=rival) for rival in rivals]:
             state = context.text(
                 "rationale.open.between",
@@ -178,11 +184,17 @@ def wish_followed_over_better_option_text(context: Context, decision: DecisionTa
     wish = option_requested_by_user(context, decision)
     if wish is None or wish.id != decision.chosen:
         return ""
-    rivals = (own for own in decision.options if not own.objections and own.id != decision.beside)
-    best = max(rivals, key=lambda own: len(own.merits), default=wish)
+    rivals = (
+        option
+        for option in decision.options
+        if not option.objections and option.id != decision.beside
+    )
+    best = max(rivals, key=lambda option: len(option.merits), default=wish)
     if len(best.merits) <= len(wish.merits):
         return ""
-    option, better = (context.option_name_in_design(decision, own.id) for own in (wish, best))
+    option, better = (
+        context.option_name_in_design(decision, compared.id) for compared in (wish, best)
+    )
     return context.text("why_design.preferred", option=option, better=better)
 
 
@@ -418,7 +430,7 @@ def _table_of_options_not_chosen(
     everyone: dict[str, set[str]] = {}
     topics = list(DECISIONS)
     for decision, names in sorted(
-        context.shown_decisions_with_subjects, key=lambda own: topics.index(own[0].topic)
+        context.shown_decisions_with_subjects, key=lambda shown: topics.index(shown[0].topic)
     ):
         if not parent_option_may_be_chosen(context.advice, decision):
             continue
@@ -435,7 +447,7 @@ def _table_of_options_not_chosen(
                     text,
                 )
                 concerned.setdefault(decision.topic, {}).setdefault(key, []).extend(names)
-    entries = [(topic, *entry) for topic, own in concerned.items() for entry in own.items()]
+    entries = [(topic, *entry) for topic, by_row in concerned.items() for entry in by_row.items()]
     named = any(set(names) != everyone[topic] for topic, _, names in entries)
 
     def subjects_cell(topic: str, names: list[str]) -> str:

@@ -87,7 +87,9 @@ def purchase_summary_paragraph(context: Context, *, is_listed: bool = True) -> s
         notes = hardware_notes(context.assessment, context.sites[0])
         texts += (order_note_as_markdown(context, note) for note in notes if note.key == "owned")
     texts.append(upgrade_licence_sentences(context))
-    is_unsized = not any(vm.size.memory for own in context.workloads for vm in own.machines)
+    is_unsized = not any(
+        vm.size.memory for workload in context.workloads for vm in workload.machines
+    )
     if is_unsized and any(item.kind is Kind.SERVER for item in order):
         texts.append(context.text("front_page.buy.unsized"))
     texts += (
@@ -152,17 +154,17 @@ def _provisional_host_count_caveat(context: Context) -> str:
     """Return a caveat if a number of hosts is proposed while some VM's memory is unknown."""
     design, blueprint = context.advice.design, context.blueprint
     unsized = [
-        own
-        for own in blueprint.clusters.values()
-        if own.hosts and context.advice.is_proposed("site", own.site, "host_count")
-        if any(vm.size.memory is None for vm in blueprint.machines_on(own.name))
+        cluster
+        for cluster in blueprint.clusters.values()
+        if cluster.hosts and context.advice.is_proposed("site", cluster.site, "host_count")
+        if any(vm.size.memory is None for vm in blueprint.machines_on(cluster.name))
     ]
     hosts = figure(SMALL_ESTATE, "hosts")
     fewer = [
-        own.site
-        for own in unsized
-        if own.storage.kind == "s2d" and (own.hosts or 0) > hosts and not own.stretched
-        if only_unknown_memory_prevents_two_hosts(design, design.site(own.site))
+        cluster.site
+        for cluster in unsized
+        if cluster.storage.kind == "s2d" and (cluster.hosts or 0) > hosts and not cluster.stretched
+        if only_unknown_memory_prevents_two_hosts(design, design.site(cluster.site))
     ]
     texts = [context.text("front_page.buy.provisional")] if unsized else []
     if fewer:
@@ -219,7 +221,9 @@ def order_list_section(context: Context) -> Iterator[str]:
         where = context.column_headings("where", area="order") if len(sites) > 1 else []
         head += map(escape, sites) if len(sites) == _MAX_COLUMNS else where
         head += context.column_headings("quantity", area="order")
-    if rows := [_order_row_for_equal_items(context, own, sites) for own in alike.values()]:
+    if rows := [
+        _order_row_for_equal_items(context, equal_items, sites) for equal_items in alike.values()
+    ]:
         first = 3 if len(sites) > _MAX_COLUMNS and not prices else 2
         title = context.text("order.title")
         yield from context.table_with_caption(title, head, rows, numeric=range(first, len(head)))
@@ -287,8 +291,8 @@ def _order_row_for_equal_items(
     )
     cells = [escape(lines[0].name), escape(capitalise_first_letter(specification))]
     totals_by_site = {
-        site: _sum_into_one_item(context, own)
-        for site, own in group_by_key((it.item.site, it) for it in lines).items()
+        site: _sum_into_one_item(context, site_lines)
+        for site, site_lines in group_by_key((it.item.site, it) for it in lines).items()
     }
     total = _sum_into_one_item(context, lines)
     if prices:

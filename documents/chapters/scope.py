@@ -139,7 +139,9 @@ def _left_out_vms_by_still_running(context: Context) -> dict[bool, list[LeftOut]
     planning.
     """
     order = [*STILL_RUNNING, *REASONS]
-    entries = sorted(context.advice.design.left_out, key=lambda own: order.index(own.reason))
+    entries = sorted(
+        context.advice.design.left_out, key=lambda left_out: order.index(left_out.reason)
+    )
     return group_by_key((entry.reason in STILL_RUNNING, entry) for entry in entries)
 
 
@@ -214,23 +216,28 @@ def _system_tables(context: Context, *, has_list: bool) -> Iterator[str]:
 def _table_of_systems_by_tier_or_site(context: Context, *, tiered: bool) -> Iterator[str]:
     blueprint = context.blueprint
     if tiered:
-        workloads = sorted(context.workloads, key=lambda own: tier_sort_key(blueprint, own))
-        groups = group_by_key((tier_name(blueprint, own), own) for own in workloads)
+        workloads = sorted(
+            context.workloads, key=lambda workload: tier_sort_key(blueprint, workload)
+        )
+        groups = group_by_key((tier_name(blueprint, workload), workload) for workload in workloads)
         rows = [
             [
                 escape(tier) or context.text("scope.no-tier"),
-                *_vm_count_and_system_names_cells(context, own),
+                *_vm_count_and_system_names_cells(context, tier_workloads),
             ]
-            for tier, own in groups.items()
+            for tier, tier_workloads in groups.items()
         ]
     else:
-        sites = group_by_key((own.site, own) for own in context.workloads)
-        alike = group_by_key((_products_and_vm_counts(own), site) for site, own in sites.items())
+        sites = group_by_key((workload.site, workload) for workload in context.workloads)
+        alike = group_by_key(
+            (_products_and_vm_counts(site_workloads), site)
+            for site, site_workloads in sites.items()
+        )
         rows = [
             [
                 context.display_names(names, "site"),
                 *_vm_count_and_system_names_cells(
-                    context, [own for name in names for own in sites[name]]
+                    context, [workload for name in names for workload in sites[name]]
                 ),
             ]
             if len(names) <= _MAX_COLUMNS
@@ -246,7 +253,7 @@ def _table_of_systems_by_tier_or_site(context: Context, *, tiered: bool) -> Iter
 
 def _vm_count_by_site_sentence(context: Context) -> str:
     """Return a sentence on the number of VMs at each site; empty if only one site has any."""
-    sites = group_by_key((own.site, own.name) for own in context.workloads)
+    sites = group_by_key((workload.site, workload.name) for workload in context.workloads)
     alike = group_by_key(
         (context.count_stated_machines(names), site) for site, names in sites.items()
     )
@@ -265,25 +272,27 @@ def _vm_count_by_site_sentence(context: Context) -> str:
 
 
 def _products_and_vm_counts(workloads: Sequence[Workload]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted((own.product, len(own.stated_machines)) for own in workloads))
+    return tuple(
+        sorted((workload.product, len(workload.stated_machines)) for workload in workloads)
+    )
 
 
 def _vm_count_and_system_names_cells(context: Context, workloads: Sequence[Workload]) -> list[str]:
     blueprint, language = context.blueprint, context.language
-    pairs = [(own, vm) for own in workloads for vm in own.stated_machines]
+    pairs = [(workload, vm) for workload in workloads for vm in workload.stated_machines]
     labels = labels_for_workloads(blueprint, (workload.name for workload in workloads))
     names = [system_label_text(label, language) for label in labels.elements()]
     if len(set(names)) > _MAX_SYSTEMS:
-        names = [product_or_server_kind_name([own], language) for own, _ in pairs]
+        names = [product_or_server_kind_name([workload], language) for workload, _ in pairs]
     return [f"{len(pairs):,}", escape(system_names_with_vm_counts(names, language))]
 
 
 def _cells_for_each_of_alike_sites(context: Context, workloads: Sequence[Workload]) -> list[str]:
     """Return the VM count and the kinds of VMs of one site that represents several alike."""
     kinds = [
-        product_or_server_kind_name([own], context.language)
-        for own in workloads
-        for _ in own.stated_machines
+        product_or_server_kind_name([workload], context.language)
+        for workload in workloads
+        for _ in workload.stated_machines
     ]
     count = context.text("scope.each", count=len(kinds))
     return [count, escape(system_names_with_vm_counts(kinds, context.language))]
@@ -291,7 +300,7 @@ def _cells_for_each_of_alike_sites(context: Context, workloads: Sequence[Workloa
 
 def _clusters_with_own_column(context: Context) -> list[str]:
     """Return the clusters that run stated VMs if there are exactly two; else no clusters."""
-    homes = {vm.cluster for own in context.workloads for vm in own.stated_machines}
+    homes = {vm.cluster for workload in context.workloads for vm in workload.stated_machines}
     ordered = [name for name in context.blueprint.clusters if name in homes]
     return ordered if len(ordered) == _MAX_COLUMNS else []
 
@@ -463,18 +472,18 @@ def _sentence_naming_left_out_vms(context: Context, key: str, entries: Sequence[
         for vm in machines
     ]
     few = len(set(names)) <= _MAX_MACHINES
-    remarks = group_by_key(zip((own.remark for own in entries), names, strict=True))
+    remarks = group_by_key(zip((left_out.remark for left_out in entries), names, strict=True))
     if not entries or len(remarks) > _MAX_REMARKS or not (few or any(remarks)):
         return ""
     parts = []
-    for remark, own in remarks.items():
+    for remark, remark_names in remarks.items():
         whom = (
-            escape(system_names_with_vm_counts(own, context.language))
+            escape(system_names_with_vm_counts(remark_names, context.language))
             if few
-            else context.vm_count_text(len(own))
+            else context.vm_count_text(len(remark_names))
         )
-        if few and len(set(own)) == len(own):
-            whom = escape(join_names_with_and(own, context.language))
+        if few and len(set(remark_names)) == len(remark_names):
+            whom = escape(join_names_with_and(remark_names, context.language))
         if remark and len(remarks) == 1:
             quoted = context.text("scope.remark.all", remark=escape(remark))
             return context.join_sentences([context.text(key, names=whom), quoted])

@@ -111,7 +111,9 @@ def _migration_obstacle_rows(
 ) -> Iterator[list[str]]:
     for obstacle in OBSTACLES:
         names = [name for site in sites for name in site.obstacles.get(obstacle, ())]
-        if names and not (obstacle == _UNSUPPORTED and any(REPLACED in own.ways for own in sites)):
+        if names and not (
+            obstacle == _UNSUPPORTED and any(REPLACED in site.ways for site in sites)
+        ):
             label = capitalise_first_letter(context.text(f"leaving.obstacle.{obstacle}"))
             yield [
                 label,
@@ -162,9 +164,13 @@ def migration_wave_tables_and_notes(context: Context) -> Iterator[str]:
             yield f"**{title}**"
             yield from context.table_with_caption(title, head, rows, (2, 3, 4))
     if unplanned := [site for site in sites if site.hosts and not (site.plan or site.stated)]:
-        clusters = (own for site in unplanned for own in context.blueprint.clusters_at(site.site))
-        has_old = any("vsphere.host_memory" in context.given("site", own.site) for own in unplanned)
-        lacks_only_old = all(own.host.memory_gb for own in clusters) and not has_old
+        clusters = (
+            cluster for site in unplanned for cluster in context.blueprint.clusters_at(site.site)
+        )
+        has_old = any(
+            "vsphere.host_memory" in context.given("site", site.site) for site in unplanned
+        )
+        lacks_only_old = all(cluster.host.memory_gb for cluster in clusters) and not has_old
         yield context.text(
             "leaving.not-stated.old-hosts" if lacks_only_old else "leaving.not-stated"
         )

@@ -125,7 +125,9 @@ class _AcceptanceTestWorkbook:
         """Yield a host failure for a site whose clusters only hold copies, so none is assessed."""
         is_assessed = any(failure.site == site for failure in self.assessment.platform_failures)
         clusters = self.blueprint.clusters_at(site)
-        if not is_assessed and any(own.clustered and own.hosts != 1 for own in clusters):
+        if not is_assessed and any(
+            cluster.clustered and cluster.hosts != 1 for cluster in clusters
+        ):
             yield self._standard_test_row(site, "recovery-host")
 
     def _backup_store_and_log_tests(self, site: str) -> Iterator[_TestRow]:

@@ -68,16 +68,19 @@ def _background_and_customer_reply_files(context: Context) -> Iterator[tuple[str
         title = heading(1, context.text("own_words.background.title"))
         yield "background.md", join_blocks([title, *map(escape, words.background.split("\n"))])
     signed = {
-        own.id: own
-        for own in decisions_as_signed(context) or ()
-        if own.is_made and not own.stands_as_signed
+        signed_decision.id: signed_decision
+        for signed_decision in decisions_as_signed(context) or ()
+        if signed_decision.is_made and not signed_decision.stands_as_signed
     }
     for text in customer_decision_texts(context.advice, context.language):
         if text.numbered.id not in signed:
             context.citations = Citations(language=context.language)
             yield f"customer/{text.numbered.id}.md", _customer_decision_markdown(context, text)
-    for key, own in signed.items():
-        yield f"customer/{_UNSAFE.sub('-', key)}.md", _signed_decision_markdown(context, own)
+    for key, signed_decision in signed.items():
+        yield (
+            f"customer/{_UNSAFE.sub('-', key)}.md",
+            _signed_decision_markdown(context, signed_decision),
+        )
 
 
 def _signed_decision_markdown(context: Context, signed: SignedDecision) -> str:
@@ -111,7 +114,7 @@ def _customer_decision_markdown(context: Context, text: DecisionText) -> str:
             heading(2, context.text("handover.record.options")),
             table(
                 option_column_headings(context),
-                [option_cells(context, text, own) for own in text.choices],
+                [option_cells(context, text, choice_text) for choice_text in text.choices],
             ),
             heading(2, context.text("handover.record.outcome")),
             context.join_sentences(

@@ -118,7 +118,10 @@ def _order_data(advice: Advice, language: str) -> list[Data]:
 
 def _conditions_data(advice: Advice, language: str) -> list[Data]:
     briefing = briefing_of(advice)
-    return [_condition_data(own, briefing.blueprint, language) for own in briefing.conditions]
+    return [
+        _condition_data(condition, briefing.blueprint, language)
+        for condition in briefing.conditions
+    ]
 
 
 def _plan_data(advice: Advice, language: str) -> Data | None:
@@ -218,14 +221,16 @@ def _customer_decisions_data(advice: Advice, language: str) -> list[Data]:
             "reopened": text.numbered.is_reopened,
             "choices": [
                 {
-                    "id": own.choice.id,
-                    "label": own.label,
-                    "effect": own.effect,
-                    "current": own.choice.is_current,
-                    "recommended": own.choice.is_recommended,
-                    "asks": own.choice.asks[0].question if own.choice.asks else None,
+                    "id": choice_text.choice.id,
+                    "label": choice_text.label,
+                    "effect": choice_text.effect,
+                    "current": choice_text.choice.is_current,
+                    "recommended": choice_text.choice.is_recommended,
+                    "asks": choice_text.choice.asks[0].question
+                    if choice_text.choice.asks
+                    else None,
                 }
-                for own in text.choices
+                for choice_text in text.choices
             ],
         }
         for text in customer_decision_texts(advice, language)

@@ -53,11 +53,15 @@ def split_name_and_domain(name: str) -> NameAndDomain:
 
     An IP address or a name with a version number stays whole.
     """
-    domain, _, own = name.casefold().rpartition("\\")
-    host, _, suffix = own.partition(".")
-    if suffix[:1].isalpha() and " " not in own and ("." in suffix or suffix in ("local", "lan")):
+    domain, _, bare_name = name.casefold().rpartition("\\")
+    host, _, suffix = bare_name.partition(".")
+    if (
+        suffix[:1].isalpha()
+        and " " not in bare_name
+        and ("." in suffix or suffix in ("local", "lan"))
+    ):
         return NameAndDomain(host, suffix.partition(".")[0])
-    return NameAndDomain(own, domain)
+    return NameAndDomain(bare_name, domain)
 
 
 def identifying_name_parts(machine: ListedMachine) -> tuple[str, ...]:

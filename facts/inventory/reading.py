@@ -290,7 +290,9 @@ class _InventoryBuilder:
                     other for other in self.unread if other.key != table.file_and_sheet_name
                 ]
                 others = {
-                    key: own for key, own in layout.columns.items() if own.place != name.place
+                    key: column
+                    for key, column in layout.columns.items()
+                    if column.place != name.place
                 }
                 self._add_table_with_missing_sizes(
                     Rows(table, replace(layout, columns={**others, "name": name}))

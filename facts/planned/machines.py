@@ -63,5 +63,5 @@ def _is_below(one: float | str | None, other: float | str | None) -> bool:
     """Return whether a size is smaller than another, or a release older."""
     if isinstance(one, (int, float)) and isinstance(other, (int, float)):
         return one < other
-    own, theirs = (releases_allowed_by_answer(str(word)) for word in (one, other))
-    return bool(own and theirs) and release_sort_key(own[0]) < release_sort_key(theirs[0])
+    releases, theirs = (releases_allowed_by_answer(str(word)) for word in (one, other))
+    return bool(releases and theirs) and release_sort_key(releases[0]) < release_sort_key(theirs[0])

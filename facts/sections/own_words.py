@@ -199,7 +199,7 @@ def _read_reply(reader: StrictReader, node: Node) -> Reply:
 
     def answers(key: str, *required: str) -> tuple[ChosenAnswer, ...]:
         nodes = reader.read_sequence(fields.get(key))
-        return tuple(filter(None, (read_chosen_answer(reader, own, required) for own in nodes)))
+        return tuple(filter(None, (read_chosen_answer(reader, node, required) for node in nodes)))
 
     return Reply(
         **{

@@ -41,14 +41,14 @@ def answers_taken_from_advisor(design: Design) -> Iterator[ChosenAnswer]:
     """Yield the answers that a recommended choice has set, and proposals that any choice fixed."""
     for reply in design.own_words.replies.values():
         proposals = {
-            (own.entity, own.names, own.question, own.replaced)
-            for own in reply.side_changes
-            if own.kind in (PROPOSED, ADOPTED)
+            (change.entity, change.names, change.question, change.replaced)
+            for change in reply.side_changes
+            if change.kind in (PROPOSED, ADOPTED)
         }
-        for own in values_still_set(design, reply):
-            was_proposed = (own.entity, own.names, own.question, own.value) in proposals
-            if was_proposed or (reply.answer == ACCEPTED and own.value != own.replaced):
-                yield own
+        for answer in values_still_set(design, reply):
+            was_proposed = (answer.entity, answer.names, answer.question, answer.value) in proposals
+            if was_proposed or (reply.answer == ACCEPTED and answer.value != answer.replaced):
+                yield answer
 
 
 def recorded_text(entity: str, question: str, value: Value | None) -> str:
@@ -71,7 +71,9 @@ def differing_answers(
     """Yield each answer of an owner that has changed, with the value that it replaced."""
     for question in sorted({*was, *now}):
         if was.get(question) != now.get(question):
-            old, new = (recorded_text(owner[0], question, own.get(question)) for own in (was, now))
+            old, new = (
+                recorded_text(owner[0], question, values.get(question)) for values in (was, now)
+            )
             yield ChosenAnswer(*owner, question, value=new, replaced=old, kind=kind)
 
 

@@ -41,8 +41,8 @@ def signed_entities_by_present_name(
     signed: Sequence[Entity], present: Sequence[Entity]
 ) -> dict[str, Entity]:
     """Return the signed sites or workloads under their names after the recorded renamings."""
-    unchanged = {(own.name, own.former_name) for own in signed if own.former_name}
-    unchanged &= {(own.name, own.former_name) for own in present}
+    unchanged = {(entity.name, entity.former_name) for entity in signed if entity.former_name}
+    unchanged &= {(entity.name, entity.former_name) for entity in present}
     # A name that became free may be used again, so two can share a former name: the older is first.
     new_names: dict[str, list[str]] = {}
     for entity in reversed(present):
@@ -81,8 +81,8 @@ def without_versions_of_withdrawn_choices(design: Design) -> Design:
     """Return the design without its latest signatures, as far as a choice in them was withdrawn."""
     standing = {(reply.topic, reply.choice) for reply in design.own_words.replies.values()}
     while design.signed and (signed := design_stored_in_signature(design.signed[-1])):
-        chosen = (own for own in signed.own_words.replies.values() if own.has_changed_design)
-        if standing.issuperset((own.topic, own.choice) for own in chosen):
+        chosen = (reply for reply in signed.own_words.replies.values() if reply.has_changed_design)
+        if standing.issuperset((reply.topic, reply.choice) for reply in chosen):
             break
         design = replace(design, signed=design.signed[:-1])
     return design

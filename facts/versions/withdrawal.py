@@ -40,17 +40,19 @@ def without_overtyped_choices(before: Design, edited: Design) -> Design:
         if not reply.changes or edited.own_words.replies.get(key) != reply:  # as after a renaming
             continue
         overtyped = values_still_set(before, reply).keys() - values_still_set(edited, reply).keys()
-        owners = {(own.entity, own.names) for own in overtyped} & owners_by_address(edited).keys()
+        owners = {(answer.entity, answer.names) for answer in overtyped} & (
+            owners_by_address(edited).keys()
+        )
         rest = [
-            own
-            for own in (*reply.changes, *reply.side_changes)
-            if (own.entity, own.names) in owners and own not in overtyped
+            answer
+            for answer in (*reply.changes, *reply.side_changes)
+            if (answer.entity, answer.names) in owners and answer not in overtyped
         ]
         if rest:
             record = replace(
                 reply,
-                changes=tuple(own for own in reply.changes if own not in rest),
-                side_changes=tuple(own for own in reply.side_changes if own not in rest),
+                changes=tuple(answer for answer in reply.changes if answer not in rest),
+                side_changes=tuple(answer for answer in reply.side_changes if answer not in rest),
             )
             words = edited.own_words.with_reply(key, record)
             edited = replace(_with_replaced_values(edited, rest), own_words=words)
@@ -61,12 +63,12 @@ def _with_replaced_values(design: Design, answers: Sequence[ChosenAnswer]) -> De
     sites = _with_removed_sites(design.sites, answers)
     names = {site.name for site in sites}
     by_owner: dict[tuple[str, ...], list[ChosenAnswer]] = {}
-    for own in answers:
-        question = by_id(own.entity).get(own.question)
-        if question is None or own.kind in (POSITION, PROPOSED):
+    for answer in answers:
+        question = by_id(answer.entity).get(answer.question)
+        if question is None or answer.kind in (POSITION, PROPOSED):
             continue
-        if question.kind != "site" or own.replaced in ("", UNKNOWN, *question.words, *names):
-            by_owner.setdefault((own.entity, *own.names), []).append(own)
+        if question.kind != "site" or answer.replaced in ("", UNKNOWN, *question.words, *names):
+            by_owner.setdefault((answer.entity, *answer.names), []).append(answer)
     links = {tuple(sorted(link.between)): link for link in design.links}
     for entity, *ends in by_owner:
         if entity == "link" and names.issuperset(ends):
@@ -76,10 +78,11 @@ def _with_replaced_values(design: Design, answers: Sequence[ChosenAnswer]) -> De
     restored = replace(
         design,
         answers=_restored(Entity("", design.answers), by_owner.get(("design",), ())).answers,
-        sites=tuple(_restored(own, by_owner.get(("site", own.name), ())) for own in sites),
+        sites=tuple(_restored(site, by_owner.get(("site", site.name), ())) for site in sites),
         links=tuple(links.values()),
         workloads=tuple(
-            _restored(own, by_owner.get(("workload", own.name), ())) for own in design.workloads
+            _restored(workload, by_owner.get(("workload", workload.name), ()))
+            for workload in design.workloads
         ),
         proposed={},
     )
@@ -88,16 +91,21 @@ def _with_replaced_values(design: Design, answers: Sequence[ChosenAnswer]) -> De
 
 def _with_removed_sites(present: Sequence[Entity], answers: Iterable[ChosenAnswer]) -> list[Entity]:
     sites = [*present]
-    for own in answers:
-        was_removed = (own.entity, own.kind) == ("site", POSITION) and own.replaced.isdecimal()
-        if was_removed and all(site.name not in own.names for site in sites):
-            sites.insert(min(int(own.replaced) - 1, len(sites)), Entity(own.names[0]))
+    for edit in answers:
+        was_removed = (edit.entity, edit.kind) == ("site", POSITION) and edit.replaced.isdecimal()
+        if was_removed and all(site.name not in edit.names for site in sites):
+            sites.insert(min(int(edit.replaced) - 1, len(sites)), Entity(edit.names[0]))
     return sites
 
 
 def _without_added_sites(design: Design, answers: Iterable[ChosenAnswer]) -> Design:
     """Remove the sites that a choice has added, unless a workload has come to use them."""
-    unused = {name for own in answers if own.kind == POSITION and own.value for name in own.names}
+    unused = {
+        name
+        for answer in answers
+        if answer.kind == POSITION and answer.value
+        for name in answer.names
+    }
     for workload in design.workloads if unused else ():
         unused.difference_update(workload.answers.values())
     return replace(
@@ -108,13 +116,13 @@ def _without_added_sites(design: Design, answers: Iterable[ChosenAnswer]) -> Des
 
 
 def _restored(owner: Owner, answers: Iterable[ChosenAnswer]) -> Owner:
-    for own in [own for own in answers if _is_as_chosen(owner, own)]:
-        key, value = own.question, recorded_value(own, own.replaced)
-        question = by_id(own.entity)[key]
+    for answer in [answer for answer in answers if _is_as_chosen(owner, answer)]:
+        key, value = answer.question, recorded_value(answer, answer.replaced)
+        question = by_id(answer.entity)[key]
         marks: dict[str, Any] = {}
-        if own.kind == ADOPTED and isinstance(owner, Entity):
+        if answer.kind == ADOPTED and isinstance(owner, Entity):
             marks["adopted"] = _with_value(owner.adopted, key, value)
-        elif own.kind == PLANNED and value is not None:
+        elif answer.kind == PLANNED and value is not None:
             owner = with_planned_values_added(owner, {key: value})
         elif key in planned_values_by_question(owner):
             owner = without_plan_for_question(owner, key)
@@ -122,7 +130,7 @@ def _restored(owner: Owner, answers: Iterable[ChosenAnswer]) -> Owner:
             owner = replace(owner, answers=_with_value(owner.answers, key, value))
         elif question.may_be_unknown and question.kind != "site":  # a record of 1.7
             owner = replace(owner, answers=_with_value(owner.answers, key, UNKNOWN))
-        if own.kind == PRESET and isinstance(owner, Entity):
+        if answer.kind == PRESET and isinstance(owner, Entity):
             marks["assumed"] = _with_value(owner.assumed, key, value)
         owner = replace(owner, **marks)
     return owner
@@ -141,4 +149,4 @@ def _with_value(
     values: Mapping[str, Value], question: str, value: Value | None
 ) -> dict[str, Value]:
     merged = {**values, question: value}
-    return {key: own for key, own in merged.items() if own is not None}
+    return {key: kept_value for key, kept_value in merged.items() if kept_value is not None}

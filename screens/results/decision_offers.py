@@ -65,14 +65,16 @@ def offer_for_choice(
         if needed := steps_needed_by(before, choice):
             yield f"**{plural_text('screens.plan.brings-along', len(needed))}**"
             yield _bullets(row.work or row.change for row in plan_rows_of(before, needed))
-        yield from _notes_on_relaxed_targets(before, [*(own.best_fix for own in needed), choice])
+        yield from _notes_on_relaxed_targets(
+            before, [*(decision.best_fix for decision in needed), choice]
+        )
 
     return Offer(f"{escaped(subject)} – {prose(label)}", changed, notes=notes)
 
 
 def plan_rows_of(advice: Advice, decisions: Iterable[Decision]) -> list[PlanRow]:
     """Return the rows of the plan for some of its decisions."""
-    ids = {own.id for own in decisions}
+    ids = {decision.id for decision in decisions}
     rows = plan_rows(advice, current_language())
     return [row for row in rows if row.numbered.decision.id in ids]
 

@@ -31,7 +31,9 @@ def own_words_after_renaming(
     design = replace(renamed, own_words=replace(renamed.own_words, replies=records))
     after = recommended(design, before.as_of, before)
     decisions = decisions_by_reply_id(after, decisions_to_follow(after, answered=before))
-    subjects = {key: decision_subject(after, own, language) for key, own in decisions.items()}
+    subjects = {
+        key: decision_subject(after, decision, language) for key, decision in decisions.items()
+    }
     for old in method_choices_with_architect_reason(before):
         new = replace(
             old, workloads=tuple(names.later_name("workload", name) for name in old.workloads)

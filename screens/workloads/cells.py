@@ -274,7 +274,9 @@ def _option_matching_partial_name(column: str, plain: str) -> str:
         word
         for word, names in matches.items()
         if all(
-            any(own <= other for own in names) for others in matches.values() for other in others
+            any(name_words <= other for name_words in names)
+            for others in matches.values()
+            for other in others
         )
     ]
     return plainest[0] if len(plainest) == 1 else ""

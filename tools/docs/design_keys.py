@@ -101,8 +101,8 @@ class _Page:
         return f"`{question.id}`", label, self._values(question), self._default(question)
 
     def _values(self, question: Question) -> str:
-        if own := self._text("values", question.id):
-            return own
+        if text := self._text("values", question.id):
+            return text
         values = [self._choice(question, word) for word in question.words]
         if question.kind == "count":
             values.insert(0, self._word("range", least=question.least, most=question.most))

@@ -111,7 +111,7 @@ class _Wishes:
             return bool(decision.wish) and self._of.get(decision.wish) == option
         wished = [self._of[f"wishes.{layer}"] for layer in _LAYERS]
         fits = zip(wished, option.split("+"), strict=True)
-        return wished != ["none", "none"] and all(one in ("none", own) for one, own in fits)
+        return wished != ["none", "none"] and all(one in ("none", part) for one, part in fits)
 
 
 def _of_pairs(
@@ -120,8 +120,8 @@ def _of_pairs(
     about: tuple[str, str],
 ) -> dict[str, _Heard]:
     found = {}
-    for option, own in said.items():
-        together = found[option] = _Heard({*own.levels}, {*own.merits})
+    for option, of_pair in said.items():
+        together = found[option] = _Heard({*of_pair.levels}, {*of_pair.merits})
         for layer, part in zip(_LAYERS, option.split("+"), strict=True):
             of_layer = heard.get((*about, layer, part), _Heard())
             # merits of both layers count, even by the same record

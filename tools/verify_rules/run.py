@@ -101,9 +101,9 @@ def _exhausted(
 ) -> tuple[list[Fault], int]:
     """Every topic over all combinations of what it reads; rules of no topic count as one."""
     names = {
-        topic: [item for item in own if item in base.by_name] for topic, own in topics().items()
+        topic: [item for item in items if item in base.by_name] for topic, items in topics().items()
     }
-    named = {item for own in names.values() for item in own}
+    named = {item for items in names.values() for item in items}
     names[""] = [rule.name for rule in base.rules if rule.name not in named]
     if only:
         names = {only: [*names[only], *names[""]]}

@@ -63,21 +63,21 @@ class Levels:
             return pairs
         marks: Marks = pairs[:, :, None] & pairs[:, None, :] & pairs[None, :, :]
         for ways in held:
-            own = np.flatnonzero(ways.any(axis=0))
-            among = ways[:, own].astype(np.float32)
-            for number, level in enumerate(own):
+            levels = np.flatnonzero(ways.any(axis=0))
+            among = ways[:, levels].astype(np.float32)
+            for number, level in enumerate(levels):
                 together = (among * among[:, [number]]).T @ among > 0
-                marks[np.ix_([level], own, own)] &= together
+                marks[np.ix_([level], levels, levels)] &= together
         return marks
 
     def _pairs(self, held: Iterable[Marks]) -> Marks:
         alone = np.zeros(self.count, dtype=np.bool_)
         marks = self.of_parameter[:, None] != self.of_parameter[None, :]
         for ways in held:
-            own = np.flatnonzero(ways.any(axis=0))
-            alone[own] = True
-            among = ways[:, own].astype(np.float32)
-            marks[np.ix_(own, own)] &= among.T @ among > 0
+            levels = np.flatnonzero(ways.any(axis=0))
+            alone[levels] = True
+            among = ways[:, levels].astype(np.float32)
+            marks[np.ix_(levels, levels)] &= among.T @ among > 0
         result: Marks = marks & alone[:, None] & alone[None, :]
         return result
 

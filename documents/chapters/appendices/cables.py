@@ -26,17 +26,20 @@ def cable_plan_appendix(context: Context) -> Iterator[str]:
     """Yield tables that show where the cable in each port of a host leads."""
     clusters = context.blueprint.clusters.values()
     alike = group_by_key(
-        ((_port_rows_of_one_host(context, own), virtual_san_mirror_ports_per_host(own)), own)
-        for own in clusters
+        (
+            (_port_rows_of_one_host(context, cluster), virtual_san_mirror_ports_per_host(cluster)),
+            cluster,
+        )
+        for cluster in clusters
     )
-    for (rows, mirror), own in alike.items():
-        whom = context.display_names([cluster.label for cluster in own], "site")
+    for (rows, mirror), equal_clusters in alike.items():
+        whom = context.display_names([cluster.label for cluster in equal_clusters], "site")
         if not rows:
             yield context.text("cables.open", whom=whom)
             continue
         key = "cables.about.all" if len(alike) == 1 else "cables.about"
         texts = [context.text_introducing_next_table(key, whom=whom)]
-        if any(cluster.stretched for cluster in own):
+        if any(cluster.stretched for cluster in equal_clusters):
             texts.append(context.text("cables.two-places"))
         if mirror:
             texts.append(context.text("settings.ports.mirror", count=mirror))

@@ -67,11 +67,11 @@ def merge_equal_cluster_rows(
 
     That first cell is empty if the design has only one cluster.
     """
-    alike = group_by_key((tuple(own), cluster.label) for cluster, own in cells)
+    alike = group_by_key((tuple(row), cluster.label) for cluster, row in cells)
     several = len(context.blueprint.clusters) > 1
     return [
-        [shared_row_label(context, labels) if several else "", *own]
-        for own, labels in alike.items()
+        [shared_row_label(context, labels) if several else "", *row]
+        for row, labels in alike.items()
     ]
 
 
@@ -209,12 +209,20 @@ def _sentences_on_pool_and_ordered_capacity(
     """Yield sentences on what the drives of each pool hold, and how other capacity is ordered."""
     pools = group_by_key(
         (
-            (own.hosts * own.host.drives, own.host.drive_gb, own.storage.resiliency, usable),
-            own.label,
+            (
+                cluster.hosts * cluster.host.drives,
+                cluster.host.drive_gb,
+                cluster.storage.resiliency,
+                usable,
+            ),
+            cluster.label,
         )
-        for own in clusters
-        if own.hosts and own.host.drives and own.host.drive_gb and own.storage.resiliency
-        if (usable := own.storage.usable_bytes)
+        for cluster in clusters
+        if cluster.hosts
+        and cluster.host.drives
+        and cluster.host.drive_gb
+        and cluster.storage.resiliency
+        if (usable := cluster.storage.usable_bytes)
     )
     has_several_clusters = len(context.blueprint.clusters) > 1
     for (count, size, resiliency, usable), labels in pools.items():
@@ -228,10 +236,11 @@ def _sentences_on_pool_and_ordered_capacity(
             usable=f"{usable / TB:,.1f}",
         )
     blueprint, kinds = context.blueprint, {item.kind for item in context.assessment.order_items}
-    by_need = [own for own in clusters if not own.storage.usable_bytes]
+    by_need = [cluster for cluster in clusters if not cluster.storage.usable_bytes]
     if by_need and kinds & {Kind.HOST_CAPACITY, Kind.ARRAY_CAPACITY}:
         reserve = max(
-            reserve_percent(blueprint, own, blueprint.machines_on(own.name)) for own in by_need
+            reserve_percent(blueprint, cluster, blueprint.machines_on(cluster.name))
+            for cluster in by_need
         )
         key = "calculations.space.ordered.reserve" if reserve else "calculations.space.ordered"
         yield context.text(key, n=reserve)
@@ -246,9 +255,9 @@ def replication_bandwidth_section(context: Context) -> Iterator[str]:
     """
     language = context.language
     links = [
-        own
-        for own in (*context.assessment.lines, *azure_replication_links(context.blueprint))
-        if own.line_needed
+        link
+        for link in (*context.assessment.lines, *azure_replication_links(context.blueprint))
+        if link.line_needed
     ]
     if not links:
         return
@@ -256,23 +265,23 @@ def replication_bandwidth_section(context: Context) -> Iterator[str]:
     texts = [context.text_introducing_next_table("calculations.lines.about", least=least)]
     texts.append(_cited_calculation_guidance(context, _LINE_GROWTH))
     texts += dict.fromkeys(
-        text for own in links for text in replication_assumption_texts(own, language)
+        text for link in links for text in replication_assumption_texts(link, language)
     )
     texts.append(context.text("calculations.lines.compression"))
-    if any(own.backup_mbps for own in links):
+    if any(link.backup_mbps for link in links):
         texts.append(context.text("calculations.lines.backup"))
     yield context.join_sentences(texts)
     alike = group_by_key(
         (
             (
-                escape(own.target),
-                daily_change_gb_text(own, language),
-                format_mbps_range(own.least_needed, own.line_needed, language),
-                initial_replication_time_text(own, language),
+                escape(link.target),
+                daily_change_gb_text(link, language),
+                format_mbps_range(link.least_needed, link.line_needed, language),
+                initial_replication_time_text(link, language),
             ),
-            own.source,
+            link.source,
         )
-        for own in links
+        for link in links
     )
     rows = ([shared_row_label(context, sources), *cells] for cells, sources in alike.items())
     columns = ("from", "to", "changes", "bandwidth", "first-copy")

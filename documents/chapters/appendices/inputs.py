@@ -91,7 +91,9 @@ def _given_answer_rows(
     is_general = entity == "design" or (entity == "site" and len(groups) <= 1)
     for question in questions(entity):
         alike = group_by_key(given.get(question.id, ())).items()
-        ascending = sorted(alike, key=lambda own: own[0][0] if isinstance(own[0][0], int) else inf)
+        ascending = sorted(
+            alike, key=lambda group: group[0][0] if isinstance(group[0][0], int) else inf
+        )
         for index, ((value, planned), names) in enumerate(ascending):
             label = " " if index else context.question_label(question)
             whom = "" if is_general else format_subjects_of_answer(context, entity, value, names)

@@ -51,9 +51,9 @@ def licence_calculation_section(context: Context) -> Iterator[str]:
     """Yield blocks on how the licences of Windows Server, then of SQL Server, are counted."""
     blueprint = context.blueprint
     clusters = [
-        own
-        for own in blueprint.clusters.values()
-        if not lacks_figures_to_size_hosts(blueprint, own.site)
+        cluster
+        for cluster in blueprint.clusters.values()
+        if not lacks_figures_to_size_hosts(blueprint, cluster.site)
     ]
     if clusters:
         yield from _windows_licence_blocks(context, clusters)
@@ -62,9 +62,16 @@ def licence_calculation_section(context: Context) -> Iterator[str]:
 
 
 def _windows_licence_blocks(context: Context, clusters: Sequence[Cluster]) -> Iterator[str]:
-    notes = {own.label: [*windows_licence_notes(context.blueprint, own)] for own in clusters}
-    counts = [(own, _windows_licence_cells(context, own, notes[own.label])) for own in clusters]
-    editions = {windows.windows_licences_needed(context.blueprint, own).edition for own in clusters}
+    notes = {
+        cluster.label: [*windows_licence_notes(context.blueprint, cluster)] for cluster in clusters
+    }
+    counts = [
+        (cluster, _windows_licence_cells(context, cluster, notes[cluster.label]))
+        for cluster in clusters
+    ]
+    editions = {
+        windows.windows_licences_needed(context.blueprint, cluster).edition for cluster in clusters
+    }
     by_guests = any(peak for _, (_, peak, _) in counts)
     texts = [context.text_introducing_next_table("calculations.windows.about")]
     if windows.STANDARD in editions:
@@ -77,14 +84,24 @@ def _windows_licence_blocks(context: Context, clusters: Sequence[Cluster]) -> It
     yield from table_without_empty_columns(
         context, "windows", columns, merge_equal_cluster_rows(context, counts), text=2
     )
-    shown = {label: [it for it in own if it.key in _REMARKS] for label, own in notes.items()}
+    shown = {
+        label: [it for it in cluster_notes if it.key in _REMARKS]
+        for label, cluster_notes in notes.items()
+    }
     yield from _licence_remarks_by_cluster(context, shown)
-    prices = (note for own in notes.values() for note in own if note.key == "list-prices")
+    prices = (
+        note
+        for cluster_notes in notes.values()
+        for note in cluster_notes
+        if note.key == "list-prices"
+    )
     records = [windows.BY_CORE, windows.TWO_GUESTS]
     if by_guests:
         records.append(windows.PEAK)
     yield from _list_of_published_licence_terms(
-        context, records, [*prices, *(note for own in shown.values() for note in own)]
+        context,
+        records,
+        [*prices, *(note for cluster_notes in shown.values() for note in cluster_notes)],
     )
 
 
@@ -95,7 +112,7 @@ def _windows_licence_cells(context: Context, cluster: Cluster, notes: Sequence[N
     """
     need, keys = (
         windows.windows_licences_needed(context.blueprint, cluster),
-        [own.key for own in notes],
+        [note.key for note in notes],
     )
     reason = next(key for start in _REASONS for key in keys if key.partition(".")[0] == start)
     edition = context.text(f"calculations.edition.{reason}", edition=need.edition.title())
@@ -112,20 +129,20 @@ def _sql_server_licence_blocks(context: Context, clusters: Sequence[Cluster]) ->
     blueprint, instances = context.blueprint, sql.paid_instances_by_cluster(context.blueprint)
     assurance = blueprint.terms.sql_assurance
     notes = {
-        own.label: [*sql_licence_notes(blueprint, own, instances.get(own.name, []))]
-        for own in clusters
+        cluster.label: [*sql_licence_notes(blueprint, cluster, instances.get(cluster.name, []))]
+        for cluster in clusters
     }
     cells, records = [], []
     for cluster in clusters:
-        if own := instances.get(cluster.name):
-            way = sql.cheapest_licensing(blueprint, cluster, own, assurance=assurance)
+        if cluster_instances := instances.get(cluster.name):
+            way = sql.cheapest_licensing(blueprint, cluster, cluster_instances, assurance=assurance)
             records += [sql.BY_CORE, sql.PER_PROCESSOR] if way.by_host else [sql.MINIMUM]
             cells += [
                 (
                     cluster,
                     [
                         edition.title(),
-                        _how_sql_cores_are_counted_text(context, way, edition, own),
+                        _how_sql_cores_are_counted_text(context, way, edition, cluster_instances),
                         f"{cores:,}",
                     ],
                 )
@@ -139,13 +156,16 @@ def _sql_server_licence_blocks(context: Context, clusters: Sequence[Cluster]) ->
             context, "sql", columns, merge_equal_cluster_rows(context, cells), text=3
         )
         records.append(sql.ASSURANCE)
-    every = [note for own in notes.values() for note in own]
+    every = [note for cluster_notes in notes.values() for note in cluster_notes]
     general = [
         *_merge_notes_on_assumed_sql_editions(every),
         *[it for it in every if it.key == "sql.passive" and assurance][:1],
     ]
     yield context.join_sentences(order_note_as_markdown(context, note) for note in general)
-    owned = {label: [it for it in own if it.key in _REMARKS] for label, own in notes.items()}
+    owned = {
+        label: [it for it in cluster_notes if it.key in _REMARKS]
+        for label, cluster_notes in notes.items()
+    }
     yield from _licence_remarks_by_cluster(context, owned)
     yield from _list_of_published_licence_terms(context, records, general)
 
@@ -167,7 +187,9 @@ def _how_sql_cores_are_counted_text(
     if (how := sql_licence_counting_mode(context.blueprint, way)) != "machines":
         return context.text(f"calculations.sql.{how}")
     paid = Counter(
-        own.core_licences for own in instances if own.edition == edition and not own.passive
+        instance.core_licences
+        for instance in instances
+        if instance.edition == edition and not instance.passive
     )
     return " + ".join(
         context.text("calculations.sql.machines", vms=context.vm_count_text(count), cores=cores)
@@ -178,7 +200,7 @@ def _how_sql_cores_are_counted_text(
 def _licence_remarks_by_cluster(
     context: Context, notes: Mapping[str, Sequence[Note]]
 ) -> Iterator[str]:
-    labels = (own.label for own in context.blueprint.clusters.values())
+    labels = (cluster.label for cluster in context.blueprint.clusters.values())
     texts = {
         label: [order_note_as_markdown(context, note) for note in notes.get(label, ())]
         for label in labels

@@ -59,7 +59,9 @@ def vm_table_entries(context: Context) -> list[Entry]:
         for name in row.machines
     }
     rows = [
-        row for own in context.workloads for row in _entries_for_workload(context, own, unsupported)
+        row
+        for workload in context.workloads
+        for row in _entries_for_workload(context, workload, unsupported)
     ]
     rows += (
         _entry_for_alike_vms(context, blueprint.workloads[vm.workload], [vm], [], is_new=True)
@@ -110,10 +112,10 @@ def _entries_for_workload(
     context: Context, workload: Workload, unsupported: set[str]
 ) -> Iterator[Entry]:
     copies = group_by_key((vm.number, vm) for vm in workload.machines if vm.is_replica)
-    own = set(workload.stated_machines)
+    stated_vms = set(workload.stated_machines)
     running = (vm for vm in workload.machines if not vm.is_replica)
     for (*_, is_new), alike in group_by_key(
-        ((vm.name, vm.cluster, vm.role, vm.certain, vm not in own), vm) for vm in running
+        ((vm.name, vm.cluster, vm.role, vm.certain, vm not in stated_vms), vm) for vm in running
     ).items():
         entry = _entry_for_alike_vms(
             context, workload, alike, copies.get(alike[0].number, []), is_new=is_new
@@ -179,8 +181,8 @@ def _size_with_shared_disks(context: Context, alike: Sequence[Machine]) -> str:
     """Return the size of each VM, and apart from it the disks that their guest cluster shares."""
     size = alike[0].size
     if shared := sum(vm.size.shared for vm in alike if vm.role is Role.MEMBER):
-        own = _format_vm_size(size.processors, size.memory, size.own_disk_gb)
-        return context.text("scope.with-shared", size=own, shared=f"{shared:,.0f}")
+        size_text = _format_vm_size(size.processors, size.memory, size.own_disk_gb)
+        return context.text("scope.with-shared", size=size_text, shared=f"{shared:,.0f}")
     return _format_vm_size(size.processors, size.memory, size.disk)
 
 

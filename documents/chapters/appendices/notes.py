@@ -70,8 +70,8 @@ def platform_failure_effects_table(context: Context) -> Iterator[str]:
             cells = (context.cluster_display_name(failure.cluster), state or "–", acts)
             alike.setdefault(cells, []).append(prose(failure_label(failure, language)))
     if rows := [
-        [site, context.join_with_strong_separator(own), *cells]
-        for (site, *cells), own in alike.items()
+        [site, context.join_with_strong_separator(failure_labels), *cells]
+        for (site, *cells), failure_labels in alike.items()
     ]:
         yield table(context.column_headings("site", "failure", "state", "acts"), rows)
 
@@ -146,11 +146,13 @@ def _format_concerned_subjects(context: Context, notes: Iterable[Noted | Conflic
         for note in notes
     ]
     texts = []
-    for subject, own in group_by_key((subject, rest) for subject, *rest in named).items():
-        firm = dict.fromkeys(name for name, status in own if status == FIRM)
+    for subject, names_and_statuses in group_by_key(
+        (subject, rest) for subject, *rest in named
+    ).items():
+        firm = dict.fromkeys(name for name, status in names_and_statuses if status == FIRM)
         if firm:
             texts.append(context.display_names(firm, subject))
-        if perhaps := [name for name, _ in own if name not in firm]:
+        if perhaps := [name for name, _ in names_and_statuses if name not in firm]:
             texts.append(
                 context.text("report.perhaps", names=context.display_names(perhaps, subject))
             )

@@ -88,7 +88,7 @@ def all_assumed_defaults_table(context: Context) -> Iterator[str]:
         areas = context.area_names_of_topics(topic for topic in DECISIONS if topic in touched)
         question, whom = (
             by_id(entity)[key],
-            context.display_names((own.name for own in answers), entity),
+            context.display_names((answer.name for answer in answers), entity),
         )
         label, answer_text = (
             context.question_label(question),

@@ -63,9 +63,11 @@ def texts(context: Context, risk: Risk) -> Texts:
         for finding in findings
         if sentence not in common and first.id != _DATED_IN_SCOPE
     )
-    for names, own in group_by_key((tuple(names), text) for text, names in holders.items()).items():
+    for names, held_texts in group_by_key(
+        (tuple(names), text) for text, names in holders.items()
+    ).items():
         text, who = (
-            context.join_sentences(map(prose, own)),
+            context.join_sentences(map(prose, held_texts)),
             context.display_names(names, first.subject),
         )
         parts.append(

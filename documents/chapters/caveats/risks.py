@@ -64,8 +64,8 @@ def _row_with_decision(context: Context, risk: RemainingRisk) -> list[str]:
     """Return the row of a risk. A decision on it takes the place of its remedy."""
     *cells, remedy = _remaining_risk_row(context, risk)
     if deciding := decisions_on_risk(context.advice, risk):
-        key = "accepted" if all(own.is_made for own in deciding) else "see-decision"
-        numbers = format_decision_numbers(context, [own.number for own in deciding])
+        key = "accepted" if all(numbered.is_made for numbered in deciding) else "see-decision"
+        numbers = format_decision_numbers(context, [numbered.number for numbered in deciding])
         remedy = context.text(f"limits.{key}", decisions=numbers)
     return [*cells, remedy]
 

@@ -25,13 +25,13 @@ _CAPACITIES = (Kind.ARRAY_CAPACITY, Kind.HOST_CAPACITY)
 def not_checked_section(context: Context) -> Iterator[str]:
     """Yield a list of checks that lacked figures, ignored answers, and what no design covers."""
     skipped = (
-        own
-        for own in context.assessment.unchecked
-        if not _is_disk_check_covered_by_order(context, own)
+        skipped_check
+        for skipped_check in context.assessment.unchecked
+        if not _is_disk_check_covered_by_order(context, skipped_check)
     )
-    checks = group_by_key((own.check, own.subject) for own in skipped)
+    checks = group_by_key((skipped_check.check, skipped_check.subject) for skipped_check in skipped)
     if all(checks.get(measure) == checks.get(Measure.MEMORY, ()) for measure in _RESOURCES):
-        others = {check: own for check, own in checks.items() if check not in _RESOURCES}
+        others = {check: subjects for check, subjects in checks.items() if check not in _RESOURCES}
         checks = {"capacity": checks[Measure.MEMORY], **others}
     lines = [
         _skipped_check_sentence(context, check, subjects) for check, subjects in checks.items()
@@ -66,7 +66,7 @@ def not_checked_section(context: Context) -> Iterator[str]:
 def _skipped_check_sentence(context: Context, check: str, subjects: list[str]) -> str:
     what = capitalise_first_letter(context.escaped_phrase(f"assessment.unchecked.{check}"))
     if check == "guest":
-        machines = (vm for own in context.workloads for vm in own.stated_machines)
+        machines = (vm for workload in context.workloads for vm in workload.stated_machines)
         count = sum(vm.has_unchecked_guest for vm in machines)
         if count:
             return context.text("limits.unchecked.guest", vms=context.vm_count_text(count))

@@ -59,9 +59,9 @@ def note_on_database_groups_on_host_clusters(context: Context) -> Iterator[str]:
             context.with_citations(context.text("why_design.two-layers.against"), against),
             *(
                 context.with_citations(
-                    context.text(f"why_design.two-layers.supported.{own}"), record
+                    context.text(f"why_design.two-layers.supported.{group_kind}"), record
                 )
-                for own, record in groups.records.items()
+                for group_kind, record in groups.records.items()
             ),
             context.text(f"why_design.two-layers.{groups.benefit}") if groups.benefit else "",
         ]

@@ -69,10 +69,10 @@ def group_strictest_workloads_into_cases(
     def situation(workload: Workload) -> object:
         return (
             *(
-                vendor_support_for_method(context.advice, workload.name, event, own)
-                for own in METHODS[event]
+                vendor_support_for_method(context.advice, workload.name, event, method)
+                for method in METHODS[event]
             ),
-            *(chosen_method(workload, own) for own in METHODS),
+            *(chosen_method(workload, any_event) for any_event in METHODS),
             workload_statuses_in_event(briefing_of(context.advice), workload.name, event),
             workload.stateful,
             context.blueprint.clusters[workload.cluster].clustered,
@@ -80,9 +80,15 @@ def group_strictest_workloads_into_cases(
 
     strictest = (workload for workload in workloads if terms(workload) == terms(workloads[0]))
     protections, cases = protections_by_workload(context.advice), []
-    for group in [*group_by_key((situation(own), own) for own in strictest).values()][:most]:
+    for group in [
+        *group_by_key((situation(workload), workload) for workload in strictest).values()
+    ][:most]:
         slowest = max(
-            group, key=lambda own: (protections[own.name].restart[1], _memory_of_largest_vm(own))
+            group,
+            key=lambda workload: (
+                protections[workload.name].restart[1],
+                _memory_of_largest_vm(workload),
+            ),
         )
         table = method_table_to_read(context.advice, slowest.name, context.text("methods.new-site"))
         cases.append(Case([workload.name for workload in group], table))

@@ -288,13 +288,13 @@ def tolerated_outage_and_loss_text(context: Context, workload: Workload, event: 
 
 def _method_row_for_all_cases(context: Context, tried: Sequence[Trial]) -> list[str]:
     """Return one method's row: its result in the best case, then for whom it does worse."""
-    (best, own), *others = tried
+    (best, best_case), *others = tried
     built = [method for method, _ in tried if method.workload]
     slowest = max(
         built, key=lambda method: (method.outage_and_loss_seconds[0] or (0, 0))[1], default=best
     )
     words = method_row_texts(slowest, context.language)
-    support = [vendor_support_cell(context, best, own.table.workload)]
+    support = [vendor_support_cell(context, best, best_case.table.workload)]
     verdict, reason, more = _verdict_of_best_trial(context, tried)
     for other, case in others:
         whom, worse = context.display_names(case.names), method_rating(other)
@@ -307,7 +307,9 @@ def _method_row_for_all_cases(context: Context, tried: Sequence[Trial]) -> list[
             support.append(context.with_citations(conditions, *vendor_support_records(other)))
             support.append(context.text("why_design.excludes", whom=whom))
             if best.workload:
-                only = context.text("why_design.only-for", whom=context.display_names(own.names))
+                only = context.text(
+                    "why_design.only-for", whom=context.display_names(best_case.names)
+                )
                 reason = (
                     context.text("why_design.clauses", one=only, other=reason) if reason else only
                 )
@@ -331,7 +333,7 @@ def _method_row_for_all_cases(context: Context, tried: Sequence[Trial]) -> list[
                 [more, context.text("why_design.but", whom=whom, word=word)]
             )
     return [
-        _method_label_cell(context, best, own.table.workload),
+        _method_label_cell(context, best, best_case.table.workload),
         outage_cell_with_provider_wait(context, slowest, words.outage),
         capitalise_first_letter(words.loss) or "–",
         context.join_sentences(support),
@@ -390,7 +392,9 @@ def _verdict_of_best_trial(context: Context, tried: Sequence[Trial]) -> _Verdict
 
 def _objection_text(context: Context, trial: Trial) -> str:
     """Return that we advise against the chosen method, if page one says so."""
-    opposed = (own.decision.workloads for own in opposed_guest_cluster_decisions(context.advice))
+    opposed = (
+        numbered.decision.workloads for numbered in opposed_guest_cluster_decisions(context.advice)
+    )
     is_opposed = trial.method.chosen and any(trial.case.table.name in names for names in opposed)
     if not is_opposed or is_guest_method_ours(context.advice, trial.case.table.name):
         return ""
@@ -428,8 +432,8 @@ def _conflict_with_other_method_text(context: Context, method: Method) -> str:
     if not (conflict := method.conflict):
         return ""
     lost, instead = (
-        prose(method_label(own, context.language)) if own else ""
-        for own in (conflict.chosen, conflict.instead)
+        prose(method_label(method, context.language)) if method else ""
+        for method in (conflict.chosen, conflict.instead)
     )
     if conflict.chosen.id == HYPER_V_REPLICA:  # at any interval
         lost = context.option_name("second_copy", HYPER_V_REPLICA)

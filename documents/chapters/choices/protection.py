@@ -78,8 +78,8 @@ def protection_by_system_section(context: Context) -> Iterator[str]:
         yield from _protection_table(context, head, rows)
     yield from reasons(context)
     yield bullets(
-        architects_reason_for_method_text(context, own)
-        for own in method_choices_with_architect_reason(context.advice)
+        architects_reason_for_method_text(context, choice)
+        for choice in method_choices_with_architect_reason(context.advice)
     )
 
 
@@ -276,10 +276,14 @@ def source_shared_by_all_workloads(
         decision = context.advice.decision(topic, workload.name)
         taken = decision.chosen not in ("", "nothing")
         merits = context.look_up_reasons(decision.option(decision.chosen).merits if taken else ())
-        own = (
+        firm_merits = (
             merit for merit in merits if merit.status == FIRM and merit.slots["decision"] == topic
         )
         cited.append(
-            [record for record in map(strongest_cited_record, own) if record.certainty == "stated"]
+            [
+                record
+                for record in map(strongest_cited_record, firm_merits)
+                if record.certainty == "stated"
+            ]
         )
     return [record for record in cited[0] if all(record in records for records in cited)][:1]

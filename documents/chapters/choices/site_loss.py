@@ -109,11 +109,11 @@ def _sentence_on_proposed_copy_targets(context: Context) -> Iterator[str]:
     """Yield where the copies go, if the advisor has picked that among several sites."""
     blueprint, answers = context.blueprint, context.answers.workloads
     proposed = dict.fromkeys(
-        blueprint.clusters[own.copy.target].site
-        for own in context.workloads
-        if own.copy
-        and own.copy.is_on_another_cluster
-        and answers[own.name]["second_copy.site"].proposed
+        blueprint.clusters[workload.copy.target].site
+        for workload in context.workloads
+        if workload.copy
+        and workload.copy.is_on_another_cluster
+        and answers[workload.name]["second_copy.site"].proposed
     )
     # a site with the role of a recovery site was named for that by the customer
     targets = [site for site in proposed if context.given("site", site).get("role") != "dr"]
@@ -166,7 +166,7 @@ def _sentences_on_adding_hyper_v_replica(context: Context) -> Iterator[str]:
         for name in names
         if _does_support_statement_exclude_workload(support, context.blueprint.workloads[name])
     }
-    records = [guidance()[own.record] for own in refused.values() if own.record]
+    records = [guidance()[support.record] for support in refused.values() if support.record]
     if len(refused) == len(context.blueprint.workloads):
         if refused:
             yield context.with_citations(context.text("why_design.replica.ruled-out"), *records)

@@ -57,7 +57,7 @@ def variant_comparison_section(context: Context) -> Iterator[str]:
     rival_number = min(others, key=lambda number: bool(numbered[number].condition))
     chosen, variants = numbered[chosen_number], [numbered[number] for number in sorted(numbered)]
     sites = sites_that_distinguish_variants(variants, context.language)
-    busy = {own.site for own in context.workloads}
+    busy = {workload.site for workload in context.workloads}
     differences = context.display_names(sites, "site") if sites and not busy <= set(sites) else ""
     measured = sites if differences and busy & set(sites) else ()
     figures = _longest_outage_cells_by_event(context, variants, measured)
@@ -212,7 +212,7 @@ def _verdict_cell_for_rival_variant(
     more = []
     if rival.condition:
         what = context.text(f"proposals.takes.{rival.condition}")
-        keys = (f"why_design.variants.condition{own}" for own in (f".{rival.condition}", ""))
+        keys = (f"why_design.variants.condition{suffix}" for suffix in (f".{rival.condition}", ""))
         more.append(first_existing_phrase(keys, language, what=what))
     if cost := rival.ranking_measures.cost_relative_to(chosen.ranking_measures):
         more.append(_relative_cost_sentence(context, cost, chosen_number))

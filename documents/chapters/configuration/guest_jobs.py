@@ -74,7 +74,8 @@ def _log_shipping_cells(context: Context, name: str) -> Cells | None:
         return None
     value = _interval_text(context, schedule.interval_s, schedule.origin)
     why = (
-        _cited_reason(context, own) for own in (SHIPPING_LAG, "log-shipping-owns-the-log-backups")
+        _cited_reason(context, record)
+        for record in (SHIPPING_LAG, "log-shipping-owns-the-log-backups")
     )
     return Cells(value, context.join_sentences(why))
 

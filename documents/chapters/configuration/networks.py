@@ -79,9 +79,9 @@ def _network_rows_of_all_sites(context: Context) -> Iterator[list[str]]:
         whom = context.display_names(sites, "site") if len(sites) < len(by_site) else ""
         cell = context.join_with_strong_separator(
             context.with_subject_in_parentheses(
-                ports, context.display_names(own, "site") if len(by_ports) > 1 else ""
+                ports, context.display_names(sites, "site") if len(by_ports) > 1 else ""
             )
-            for ports, own in by_ports.items()
+            for ports, sites in by_ports.items()
         )
         yield [context.with_subject_in_parentheses(name, whom), cell, *settings]
 
@@ -95,9 +95,9 @@ def _entries_by_site_or_cluster(
         return tuple(describe(own, site))
 
     return {
-        name: own
+        name: described
         for site in context.sites
-        for own, names in context.group_clusters_by_description(
+        for described, names in context.group_clusters_by_description(
             site, partial(entries, site)
         ).items()
         for name in names
@@ -110,7 +110,7 @@ def _distinct_entries_with_site_names(
     """Yield each entry once with the sites that have it. The text is empty if all sites do."""
     by_name = _entries_by_site_or_cluster(context, describe)
     for entry, names in group_by_key(
-        (own, name) for name in by_name for own in by_name[name]
+        (entry, name) for name in by_name for entry in by_name[name]
     ).items():
         yield entry, context.display_names(names, "site") if len(names) < len(by_name) else ""
 
@@ -165,10 +165,16 @@ def _caveats_on_single_networks(context: Context, site: str) -> Iterator[str]:
     """Yield a text for each network that is not as planned or has a drawback."""
     for kind in networks_that_may_have_own_ports(context.advice, site):
         for family in ("network", *_ASPECTS):
-            own = context.advice.decision(f"{family}.{kind}", site)
-            texts = options.caveats_on_decision(context, own) if own.in_force and own.chosen else ()
+            decision = context.advice.decision(f"{family}.{kind}", site)
+            texts = (
+                options.caveats_on_decision(context, decision)
+                if decision.in_force and decision.chosen
+                else ()
+            )
             if text := context.join_sentences(texts):
-                yield context.text("settings.about", what=context.topic_name(own.topic), text=text)
+                yield context.text(
+                    "settings.about", what=context.topic_name(decision.topic), text=text
+                )
 
 
 def _cite_source_of_chosen_option(context: Context, text: str, decision: DecisionTaken) -> str:
@@ -224,8 +230,8 @@ def _network_rows_of_site(context: Context, site: str) -> Iterator[tuple[str, ..
             )
     shared = shared_ports_by_network_kind(advice, site)
     for kind in networks_that_may_have_own_ports(advice, site):
-        own = advice.decision(f"network.{kind}", site)
-        if kind not in shared and OWN in (*own.racing, context.built_choice(own).option):
+        decision = advice.decision(f"network.{kind}", site)
+        if kind not in shared and OWN in (*decision.racing, context.built_choice(decision).option):
             cells = [
                 _built_option_cell(context, advice.decision(f"{key}.{kind}", site))
                 for key in _ASPECTS[:2]
@@ -233,7 +239,7 @@ def _network_rows_of_site(context: Context, site: str) -> Iterator[tuple[str, ..
             of_role = advice.decision(f"network_role.{kind}", site)
             yield (
                 options.mark_label_if_open_or_closest(
-                    context, _format_network_names(context, [kind]), own
+                    context, _format_network_names(context, [kind]), decision
                 ),
                 _port_count_and_speed_cell(context, site, kind),
                 *cells,

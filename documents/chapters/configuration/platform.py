@@ -250,7 +250,9 @@ def _vm_monitoring_rows(context: Context) -> Iterator[Row]:
     only_heartbeat = all(decision.chosen == "heartbeat" for decision in decisions)
     unwatched = only_heartbeat and is_possible_in_any_decision(decisions, _SERVICES)
     clusters = context.blueprint.clusters
-    clustered = [own.name for own in context.workloads if clusters[own.cluster].clustered]
+    clustered = [
+        workload.name for workload in context.workloads if clusters[workload.cluster].clustered
+    ]
     for name, value, why in setting_rows.rows_for_decision_topic(
         context, "monitoring", everyone=clustered
     ):

@@ -143,7 +143,9 @@ def rows_for_site_setting(context: Context, setting: str, describe: Describe) ->
         ).items()
         for name in names
     )
-    clustered = {own.site for own in context.blueprint.clusters.values() if own.clustered}
+    clustered = {
+        cluster.site for cluster in context.blueprint.clusters.values() if cluster.clustered
+    }
     return _rows_naming_subjects_unless_general(
         context, setting, cases, "site", (set(context.sites), clustered)
     )
@@ -157,7 +159,9 @@ def rows_for_workload_setting(
     context: Context, setting: str, describe: Describe, everyone: Collection[str] = ()
 ) -> Iterator[Row]:
     """Return the rows of a setting of workloads. A row that is for ``everyone`` names nobody."""
-    cases = group_by_key((describe(context, own.name), own.name) for own in context.workloads)
+    cases = group_by_key(
+        (describe(context, workload.name), workload.name) for workload in context.workloads
+    )
     return _rows_naming_subjects_unless_general(
         context, setting, cases, "workload", (set(everyone or context.blueprint.workloads),)
     )
@@ -171,15 +175,15 @@ def rows_for_vm_setting(
 ) -> Iterator[Row]:
     """Return the rows of a setting of some VMs. ``describe`` gets the name of their workload."""
     by_workload = group_by_key((vm.workload, vm) for vm in machines)
-    names = (own.name for own in context.workloads if own.name in by_workload)
+    names = (workload.name for workload in context.workloads if workload.name in by_workload)
     cases = group_by_key((describe(context, name), name) for name in names)
     concerned = {
         cells: machine_set_from_vms(
-            context.blueprint, (vm for name in own for vm in by_workload[name])
+            context.blueprint, (vm for name in case_names for vm in by_workload[name])
         )
-        for cells, own in cases.items()
+        for cells, case_names in cases.items()
     }
-    is_general = [len(own.workloads) for own in concerned.values()] == [len(context.workloads)]
+    is_general = [len(vms.workloads) for vms in concerned.values()] == [len(context.workloads)]
 
     def naming(cells: Cells, *, start: bool) -> str:
         return context.machine_set_display_name(concerned[cells], start=start)
@@ -214,10 +218,12 @@ def _rows_merged_by_reason(
     title = context.text(f"settings.name.{setting}")
     for why, alike in group_by_key((cells.why, cells) for cells in cases).items():
         values = [
-            context.text("settings.for", value=own.value, whom=naming(own, start=own is alike[0]))
+            context.text(
+                "settings.for", value=cells.value, whom=naming(cells, start=cells is alike[0])
+            )
             if naming
-            else capitalise_first_letter(own.value)
-            for own in alike
+            else capitalise_first_letter(cells.value)
+            for cells in alike
         ]
         yield title, context.join_with_strong_separator(values), why or "–"
 

@@ -125,9 +125,9 @@ def _tables_of_page_one(context: Context) -> Iterator[_Table]:
         (state_of_decision(text.numbered, signed.get(text.numbered.id)), text) for text in texts
     )
     gone = group_by_key(
-        (state_of_decision(None, own), _row_no_longer_raised(context, own))
-        for own in signed.values()
-        if own.today is None
+        (state_of_decision(None, signed_decision), _row_no_longer_raised(context, signed_decision))
+        for signed_decision in signed.values()
+        if signed_decision.today is None
     )
     made, left, raised = (by_state.get(state, []) for state in DecisionState)
     rows = [_made_decision_row(context, text, signed.get(text.numbered.id)) for text in made]
@@ -215,7 +215,7 @@ def _made_decision_row(context: Context, text: DecisionText, signed: SignedDecis
     if signed is None or signed.stands_as_signed:
         cells = decided_choice_and_advice(context, text)
     else:
-        agreement = signed.agreement_with(own.choice for own in text.choices)
+        agreement = signed.agreement_with(choice_text.choice for choice_text in text.choices)
         advice = context.text(f"deciding.advice.{agreement}", choice=escape(text.choices[0].label))
         cells = [escape(signed_outcome(signed, context.language)), advice]
     subject = f"{text.numbered.number}. {escape(text.question)}"
@@ -242,7 +242,7 @@ def _written(context: Context, table: _Table, *, level: int) -> Iterator[str]:
 
 def lapsed_answers_table(context: Context) -> Iterator[str]:
     """Yield, for an appendix, the stored answers that belong to no decision of this design."""
-    on_page_one = {own.id for own in decisions_as_signed(context) or ()}
+    on_page_one = {signed_decision.id for signed_decision in decisions_as_signed(context) or ()}
     rows = [
         (
             escape(reply_subject(decision_id, reply, context.language)),

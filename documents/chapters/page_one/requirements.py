@@ -83,9 +83,11 @@ def recovery_per_failure_table(context: Context) -> Iterator[str]:
         yield context.text("rationale.no-rows")
         return
     table_rows = [
-        [" " if number else f"**{escape(failure)}**", escape(row.systems), *own]
-        for failure, members in groupby(zip(rows, cells, strict=True), lambda own: own[0].failure)
-        for number, (row, own) in enumerate(members)
+        [" " if number else f"**{escape(failure)}**", escape(row.systems), *row_cells]
+        for failure, members in groupby(
+            zip(rows, cells, strict=True), lambda row_and_cells: row_and_cells[0].failure
+        )
+        for number, (row, row_cells) in enumerate(members)
     ]
     yield from titled_table(context, "briefing.title", head, table_rows)
     yield context.join_sentences([*notes, *_notes_on_assumed_requirements_and_conditions(context)])
@@ -150,11 +152,12 @@ def _notes_on_assumed_requirements_and_conditions(context: Context) -> Iterator[
     if relying := workloads_relying_on_isolated_backup(briefing):
         yield context.text("effects.isolated-backup", whom=context.display_names(relying))
     # Planned changes are listed separately and need no customer decision.
-    if conditions := [own for own in briefing.conditions if not own.changes]:
+    if conditions := [condition for condition in briefing.conditions if not condition.changes]:
         numbers = [
-            own.number
-            for own in numbered_decisions(context.advice)
-            if isinstance(own.decision, Conditional) and own.decision.is_part_of(conditions)
+            numbered.number
+            for numbered in numbered_decisions(context.advice)
+            if isinstance(numbered.decision, Conditional)
+            and numbered.decision.is_part_of(conditions)
         ]
         what = verdict_conditions_text(briefing.blueprint, conditions, language)
         yield context.text(

@@ -104,12 +104,12 @@ def _opening_paragraph(context: Context) -> str:
     opposed = opposed_guest_cluster_decisions(advice)
     in_decisions = [
         Unfollowed(name, "guest_layer", "guest-cluster")
-        for own in layered
-        for name in own.decision.workloads
+        for numbered in layered
+        for name in numbered.decision.workloads
     ]
     in_decisions += objections_removed_by_plan(advice, advice_after_all_changes(advice))
     _, wishes = status_and_wish_sentences(briefing_of(advice), language, without=in_decisions)
-    names = [name for own in opposed for name in own.decision.workloads]
+    names = [name for numbered in opposed for name in numbered.decision.workloads]
     texts = [
         f"**{escape(headline)}**",
         plan.sentences_with_footnotes(context, remarks),
@@ -119,7 +119,7 @@ def _opening_paragraph(context: Context) -> str:
         _added_guest_methods_sentences_if_few(context, without=names),
     ]
     if opposed:
-        numbers = format_decision_numbers(context, [own.number for own in opposed])
+        numbers = format_decision_numbers(context, [numbered.number for numbered in opposed])
         whom = context.display_names(names)
         is_ours = any(is_guest_method_ours(advice, name) for name in names)
         key = "front_page.two-layers.ours" if is_ours else "front_page.two-layers"
@@ -160,7 +160,7 @@ def _sites_by_wording_key(context: Context) -> dict[str, list[str]]:
     new = [site for site in context.sites if site not in existing]
     if any(map(blueprint.is_running_cluster_refused, existing)):
         key = "assesses.instead"
-    elif any(own.entity == "site" and own.name in existing for own in blueprint.planned):
+    elif any(change.entity == "site" and change.name in existing for change in blueprint.planned):
         key = "changes"
     else:
         key = "stays" if new else "assesses"
@@ -179,7 +179,11 @@ def _is_existing(context: Context, site: str) -> bool:
 def _hosts_at_sites(context: Context, sites: Sequence[str], releases: Mapping[str, str]) -> str:
     """Return a phrase that names the hosts of each site; equal sites are named together."""
     blueprint = context.blueprint
-    targets = {blueprint.clusters[own.copy.target].site for own in context.workloads if own.copy}
+    targets = {
+        blueprint.clusters[workload.copy.target].site
+        for workload in context.workloads
+        if workload.copy
+    }
     alike = group_by_key(
         (
             (
@@ -216,12 +220,16 @@ def _copy_destination_sentences(context: Context) -> Iterator[str]:
         yield context.with_section_reference(context.text("front_page.copies.many"), "site-loss")
         return
     for target, workloads in by_target.items():
-        running = {own.name for own in workloads if own.copy and own.copy.kind in _ON_STANDBYS}
-        if copied := [own for own in workloads if own.name not in running]:
+        running = {
+            workload.name
+            for workload in workloads
+            if workload.copy and workload.copy.kind in _ON_STANDBYS
+        }
+        if copied := [workload for workload in workloads if workload.name not in running]:
             yield context.text(
                 "front_page.copies",
-                vms=context.vm_count_text(sum(len(own.stated_members) for own in copied)),
-                sources=context.display_names((own.site for own in copied), "site"),
+                vms=context.vm_count_text(sum(len(workload.stated_members) for workload in copied)),
+                sources=context.display_names((workload.site for workload in copied), "site"),
                 target=escape(target),
             )
         if running:
@@ -263,7 +271,9 @@ def _describe_site_hosts_and_storage(context: Context, clusters: Sequence[Cluste
     clustered = [cluster for cluster in clusters if cluster.clustered]
     standalone = [cluster for cluster in clusters if not cluster.clustered]
     parts = [
-        _describe_hosts_of_one_platform(context, own) for own in (clustered, standalone) if own
+        _describe_hosts_of_one_platform(context, same_platform)
+        for same_platform in (clustered, standalone)
+        if same_platform
     ]
     return join_names_with_and(parts, context.language)
 

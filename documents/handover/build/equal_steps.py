@@ -27,8 +27,12 @@ def group_equal_steps(
             steps += ([entry] for entry in in_slot)
             continue
         joined: list[tuple[Hashable, list[Entry]]] = []
-        for cluster, own in group_by_key((entry.cluster, entry) for entry in in_slot).items():
-            _join_in_order(joined, [(_content(one, values[cluster]), one) for one in own])
+        for cluster, cluster_entries in group_by_key(
+            (entry.cluster, entry) for entry in in_slot
+        ).items():
+            _join_in_order(
+                joined, [(_content(one, values[cluster]), one) for one in cluster_entries]
+            )
         steps += (alike for _, alike in joined)
     return steps
 
@@ -43,11 +47,11 @@ def tasks_by_text(entry: Entry) -> Mapping[str, Sequence[Noted]]:
 
 
 def _join_in_order(
-    joined: list[tuple[Hashable, list[Entry]]], own: Sequence[tuple[Hashable, Entry]]
+    joined: list[tuple[Hashable, list[Entry]]], cluster_entries: Sequence[tuple[Hashable, Entry]]
 ) -> None:
     """Add each entry of a cluster to an equal step, or else just before its next entry."""
     end = len(joined)
-    for content, entry in reversed(own):
+    for content, entry in reversed(cluster_entries):
         equal = next((at for at in reversed(range(end)) if joined[at][0] == content), None)
         if equal is None:
             joined.insert(end, (content, [entry]))

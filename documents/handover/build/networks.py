@@ -165,7 +165,9 @@ class Networks:
             kind = together[0]
             role = self.cluster_network_role(kind)
             addresses = [
-                own for own in self.host_address_values(1) if own["Network"] == _NAMES[kind]
+                address
+                for address in self.host_address_values(1)
+                if address["Network"] == _NAMES[kind]
             ]
             if not role.isdigit():
                 continue

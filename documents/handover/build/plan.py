@@ -165,8 +165,8 @@ class _Plan:
             yield self.text("handover.change.witness")
         if entry.step:
             yield from self._scripted_step_blocks(entry, entry.step)
-            for own in alike:
-                yield from self._command_blocks(own, entry.step)
+            for equal_entry in alike:
+                yield from self._command_blocks(equal_entry, entry.step)
         else:
             text = self._manual_task_text(alike) if entry.tasks and not entry.title else entry.text
             yield self.text("handover.build.by-hand", text=text)
@@ -178,7 +178,7 @@ class _Plan:
         """
         is_before_check = True
         for number, alike in enumerate(self.steps, 1):
-            entry, is_own = alike[0], any(own.cluster is cluster for own in alike)
+            entry, is_own = alike[0], any(equal_entry.cluster is cluster for equal_entry in alike)
             is_before_check &= entry.slot != "check"
             if (
                 is_own
@@ -211,7 +211,9 @@ class _Plan:
         """Return the clusters that share a step, or one word for all of many."""
         if len(alike) == len(self.clusters) > _MAX_NAMED:
             return self.text("handover.build.everywhere")
-        return self.context.join_distinct_with_commas(escape(own.cluster.label) for own in alike)
+        return self.context.join_distinct_with_commas(
+            escape(equal_entry.cluster.label) for equal_entry in alike
+        )
 
     def _step_title(self, entry: Entry) -> str:
         if entry.step:

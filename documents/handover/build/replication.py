@@ -175,7 +175,9 @@ class Replication:
             return {}
         if any(copy.target == self.name and self._pairs_hosts(copy) for _, copy in self.copies):
             return {}
-        copies = (own.copy for own in scope.workload_slices_of_all_clusters if own.copy)
+        copies = (
+            workload.copy for workload in scope.workload_slices_of_all_clusters if workload.copy
+        )
         receives = any(copy.source != copy.target == self.name for copy in copies)
         return self._host_numbers(self.name) if receives else {}
 

@@ -272,7 +272,11 @@ def _steps_for_data_exceeding_one_volume(cluster: ClusterValues, values: Values)
 
 def _guest_cluster_steps(cluster: ClusterValues) -> Iterator[Entry]:
     context = cluster.context
-    attaching = [own for own in cluster.guest_clusters if own.disks and own.workload.direct_storage]
+    attaching = [
+        guest_cluster
+        for guest_cluster in cluster.guest_clusters
+        if guest_cluster.disks and guest_cluster.workload.direct_storage
+    ]
     if disks := [
         context.text(f"handover.guest.disk.{use}", name=escape(guests.name))
         + (f": {gb:,} GB" if gb else "")
@@ -289,16 +293,23 @@ def _guest_cluster_steps(cluster: ClusterValues) -> Iterator[Entry]:
 def _guest_role_and_witness_steps(cluster: ClusterValues) -> Iterator[Entry]:
     steps = group_by_key(
         (
-            ("alternate-witness" if own.alternate_site else own.role_step(), own.alternate_site),
-            own.name,
+            (
+                "alternate-witness" if guest_cluster.alternate_site else guest_cluster.role_step(),
+                guest_cluster.alternate_site,
+            ),
+            guest_cluster.name,
         )
-        for own in cluster.guest_clusters
+        for guest_cluster in cluster.guest_clusters
     )
     for (step, site), workloads in steps.items():
         if step:
             names = cluster.context.escape_and_join_names(workloads)
             yield _manual_step_entry(cluster, step, "guest-cluster", names=names, site=escape(site))
-    if replicated := [own.name for own in cluster.guest_clusters if own.has_standalone_replica]:
+    if replicated := [
+        guest_cluster.name
+        for guest_cluster in cluster.guest_clusters
+        if guest_cluster.has_standalone_replica
+    ]:
         names = cluster.context.escape_and_join_names(replicated)
         yield _manual_step_entry(cluster, "standalone-instance", "guest-cluster", names=names)
 

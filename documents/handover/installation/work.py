@@ -118,13 +118,17 @@ def _needs_own_dfs_backup(context: Context, workload: Workload) -> bool:
 def _exceptions_to_host_backup(context: Context, site: str) -> Settings:
     here = (workload for workload in context.workloads if workload.site == site)
     inside = context.blueprint.sites[site].backup.in_guests
-    names = [own.name for own in here if own.name in inside or _needs_own_dfs_backup(context, own)]
+    names = [
+        workload.name
+        for workload in here
+        if workload.name in inside or _needs_own_dfs_backup(context, workload)
+    ]
     return (("in-guests", context.join_distinct_with_commas(names)),) if names else ()
 
 
 def _is_backup_running(context: Context, site: str) -> bool:
     is_new = context.blueprint.sites[site].backup.store is Ownership.NEW
-    return not is_new and all(own.existing for own in context.blueprint.clusters_at(site))
+    return not is_new and all(cluster.existing for cluster in context.blueprint.clusters_at(site))
 
 
 def _backup_copy_work(context: Context, site: str) -> Iterator[Work]:

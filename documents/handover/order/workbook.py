@@ -181,8 +181,15 @@ class _OrderBook:
         if item not in owner.order_items:
             others = [assessment_of(other.advice) for other in proposal_of(self.advice).variants]
             # no variant orders the other edition of a licence
-            with_site = [own for own in (owner, *others) if item.site in own.blueprint.sites]
-            owner = next((own for own in with_site if item in own.order_items), with_site[0])
+            with_site = [
+                assessment
+                for assessment in (owner, *others)
+                if item.site in assessment.blueprint.sites
+            ]
+            owner = next(
+                (assessment for assessment in with_site if item in assessment.order_items),
+                with_site[0],
+            )
         return item_with_specification_text(owner.blueprint, item, self.language)
 
     def _item_cell_range(self, column: str) -> str:

@@ -401,8 +401,8 @@ class _ParameterWorkbook:
         answer = self.context.answers.workloads[workload.name]["guest_system"]
         system = self.answer_cell(answer)
         if vm.guest_system != workload.guest_system:
-            own = "other" if vm.guest_system == UNLISTED else vm.guest_system
-            system = cell_for_user_text(answer_text(answer.question, own, self.language))
+            guest_system = "other" if vm.guest_system == UNLISTED else vm.guest_system
+            system = cell_for_user_text(answer_text(answer.question, guest_system, self.language))
         unnamed = self.required_input_cell(cluster.site, "machine", workload.name, vm.number)
         sizes = (vm.size.processors, vm.size.memory, vm.size.own_disk_gb)
         guest, host, copy, interval = protection

@@ -64,7 +64,9 @@ class _Runbook:
         )
         self.procedures = {route.procedure for route in routes}
         self.homes = [site for site in context.sites if site in self.blueprint.workloads_by_site]
-        self.controllers = [own for own in context.workloads if own.product == CONTROLLER]
+        self.controllers = [
+            workload for workload in context.workloads if workload.product == CONTROLLER
+        ]
         self.has_domain_hosts = not all(
             site.workgroup_hosts for site in self.blueprint.sites.values()
         )
@@ -160,8 +162,9 @@ class _Runbook:
             return
         # A controller that starts from a replica may wait for a partner that is gone.
         replicated = any(
-            Role.REPLICA in own.roles or (own.offsite and own.offsite.is_in_azure)
-            for own in self.controllers
+            Role.REPLICA in controller.roles
+            or (controller.offsite and controller.offsite.is_in_azure)
+            for controller in self.controllers
         )
         needed = {
             "attack": True,

@@ -269,14 +269,16 @@ def may_be_old_platform_appliance(text: str, system: str) -> bool:
     """Whether a machine may be an appliance of the old platform, by its texts or its system."""
     plain = normalise_for_comparison(text)
     clauses = re.split("[;,。、]", plain) if _old_platform_purpose_pattern().search(plain) else []
-    own = (clause for clause in clauses if not _MENTION.search(clause))
-    return "photon" in system.lower() or any(map(_old_platform_purpose_pattern().search, own))
+    direct_clauses = (clause for clause in clauses if not _MENTION.search(clause))
+    return "photon" in system.lower() or any(
+        map(_old_platform_purpose_pattern().search, direct_clauses)
+    )
 
 
 @cache
 def _old_platform_purpose_pattern() -> re.Pattern[str]:
     words: Mapping[str, Sequence[str]] = _load_products_yaml()["own_purposes"]
-    groups = "|".join(f"(?P<{reason}>{'|'.join(own)})" for reason, own in words.items())
+    groups = "|".join(f"(?P<{reason}>{'|'.join(patterns)})" for reason, patterns in words.items())
     joined = re.sub(r" \??", "[ _-]?", groups)
     return re.compile(f"(?<![a-z])(?:nutanix|vmware)?(?:{joined})(?:server|vm)?(?![a-z])")
 
@@ -284,7 +286,9 @@ def _old_platform_purpose_pattern() -> re.Pattern[str]:
 @cache
 def _old_platform_vm_name_pattern() -> re.Pattern[str]:
     names: Mapping[str, Sequence[str]] = _load_products_yaml()["own_names"]
-    return re.compile("|".join(f"(?P<{reason}>{'|'.join(own)})" for reason, own in names.items()))
+    return re.compile(
+        "|".join(f"(?P<{reason}>{'|'.join(patterns)})" for reason, patterns in names.items())
+    )
 
 
 def is_vmware_appliance(name: str, system: str) -> bool:

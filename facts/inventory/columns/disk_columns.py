@@ -41,12 +41,14 @@ def disk_columns_recognised_only_together(
     parts = [*unnamed, *(column for column in disks if column.is_part)]
     for total in columns_with_any_word_kind(others, "total"):
         rest = [
-            own
-            for own in others
-            if own not in (total, *unnamed) and holds_mostly_round_disk_sizes(own)
+            column
+            for column in others
+            if column not in (total, *unnamed) and holds_mostly_round_disk_sizes(column)
         ]
         sums = (parts, [*parts, *rest], [*unnamed, *disks])
-        if total.understood and any(len(own) > 1 and total.is_mostly_sum_of(own) for own in sums):
+        if total.understood and any(
+            len(addends) > 1 and total.is_mostly_sum_of(addends) for addends in sums
+        ):
             return [*unnamed, total]
     return (
         unnamed

@@ -72,10 +72,10 @@ class RepeatedRows:
         repeated = (namesakes for namesakes in by_name.values() if len(namesakes) > 1)
         alike = (group for namesakes in repeated for group in _group_rows_by_identity(namesakes))
         for group in (
-            own
+            split_group
             for listed in alike
-            for own in self._split_if_disks_imply_different_machines(listed)
-            if len(own) > 1
+            for split_group in self._split_if_disks_imply_different_machines(listed)
+            if len(split_group) > 1
         ):
             first, *others = sorted(group, key=lambda vm: vm.origin)
             disks = [
@@ -150,9 +150,9 @@ class RepeatedRows:
                     vm.group,
                     vm.environment,
                 )
-                for vm in own
+                for vm in disk_rows
             }
-            for own in disks.values()
+            for disk_rows in disks.values()
         ]
         if labels == {""} and set.intersection(*remarks):
             self._rows.mark_figures_doubtful(group[0].line)
@@ -180,7 +180,7 @@ def _group_rows_by_identity(namesakes: _Group) -> list[_Group]:
         fuller = (
             other
             for other in groups
-            if all(own in ("", theirs) for own, theirs in zip(key, other, strict=True))
+            if all(cell in ("", theirs) for cell, theirs in zip(key, other, strict=True))
         )
         groups.setdefault(next(fuller, key), []).extend(exact[key])
     return [*groups.values()]
