@@ -116,10 +116,10 @@ def _show_decision(advice: Advice, text: DecisionText) -> None:
     st.markdown(f"**{text.numbered.number}\\. {escaped(text.question)}** {caveat}")
     for worded in text.choices:
         show_choice(advice, text, worded)
-    show_remark_field(text)
+    show_remark_field(advice, text)
 
 
-def show_remark_field(text: DecisionText) -> None:
+def show_remark_field(advice: Advice, text: DecisionText) -> None:
     """Show the field for the architect's remark on a decision."""
     numbered = text.numbered
 

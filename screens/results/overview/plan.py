@@ -166,7 +166,7 @@ def _show_options(advice: Advice, row: PlanRow, in_row: list[Choice]) -> None:
             name=ui_text("screens.plan.above") if _is_told_by(row, worded.choice) else "",
             has_button=worded.choice.id not in taken_in_row,
         )
-    decision_list.show_remark_field(text)
+    decision_list.show_remark_field(advice, text)
 
 
 def _is_told_by(row: PlanRow, choice: Choice) -> bool:
