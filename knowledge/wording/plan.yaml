@@ -19,9 +19,10 @@ new-target: {en: "(new target: {what})", ja: "(変更後の目標: {what})"}
 new-shortage: {en: "The other changes add to the load.", ja: "ほかの対策により、必要量が増えるためである。"}
 takes-room: {en: "The VMs also need more capacity.", ja: "あわせて、不足する容量を追加する。"}
 buy: {en: "To buy, with these changes", ja: 対策を実施する場合の調達品}
-not-ordered: {en: "Section {number} lists the order as it stands, and gets these changes once they are decided.", ja: "{number}節は現状の設計の調達品であり、対策は決定後に反映する。"}
+not-ordered: {en: "Section {number} has these changes only once they are decided.", ja: "{number}節は現状の設計の調達品であり、対策は決定後に反映する。"}
 not-approved: {en: "The open changes are not approved, and this order does not include them.", ja: "未決の対策は承認されておらず、この調達品には含まない。"}
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
+as-in-summary: {en: "change {number}", ja: "対策 No. {number}"}
 in-order: {en: "Each consequence and each change to the order is that after the earlier changes.", ja: "影響と調達品の増減は、それより前の対策を実施した後の構成との差である。"}
 postponed.folded: {en: "{count} further problems; section {number} lists them.", ja: "ほかに{count}件の問題点がある ({number}節を参照)。"}
 postponed.folded.rationale: {en: "{count} further problems; the rationale lists them.", ja: "ほかに{count}件の問題点がある (基本設計書を参照)。"}

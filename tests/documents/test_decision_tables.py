@@ -53,4 +53,4 @@ def test_every_item_and_required_failure_has_a_name():
 @pytest.mark.sweep
 def test_a_decision_on_support_is_named_by_its_cause():
     first, *_ = assess(released("too-few-hosts")).to_dict()["customer_decisions"]
-    assert first["question"].startswith("Too few hosts at ")
+    assert first["question"].startswith("Number of hosts: ")

@@ -17,6 +17,7 @@ from dataclasses import replace
 from functools import cache
 from itertools import cycle
 from pathlib import PurePosixPath
+from unittest.mock import patch
 from xml.etree import ElementTree
 
 import pytest
@@ -40,6 +41,7 @@ from facts.design_file import parse, write
 from facts.question_bank import Value
 from knowledge.advice import Advice
 from knowledge.reasoning.advisor import advise
+from knowledge.text import sentences
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS
 from tests.support.outputs.plain_texts import first_page_alternative_text
@@ -163,14 +165,20 @@ DOCUMENTS = {
 }
 
 
+def written_with_cells_of_any_length(document: str, advice, language: str) -> str:
+    """A long name moves part of a cell to a later table, which is no effect of its characters."""
+    with patch.dict(sentences._MOST_IN_CELL, {language: 1_000_000}):
+        return DOCUMENTS[document](advice, language)
+
+
 @cache
 def told(start: int, document: str, language: str) -> str:
-    return DOCUMENTS[document](both(start)[0], language)
+    return written_with_cells_of_any_length(document, both(start)[0], language)
 
 
 @cache
 def shape_of_the_twin(document: str, language: str) -> list[tuple[str, str, str]]:
-    return shape(DOCUMENTS[document](twin_of_all(), language))
+    return shape(written_with_cells_of_any_length(document, twin_of_all(), language))
 
 
 @pytest.mark.long_repeats(keep_every=5)

@@ -141,7 +141,7 @@ def test_an_answer_survives_unrelated_edits_but_never_moves_to_another_question(
 @pytest.mark.sweep
 def test_an_accepted_miss_is_not_accepted_for_another_limit():
     strict, stricter = (advice_on(DESIGN.replace("1 h", limit)) for limit in ("90 s", "30 s"))
-    assert id_about(strict, "Not met for ERP") != id_about(stricter, "Not met for ERP")
+    assert id_about(strict, "fails: ERP") != id_about(stricter, "fails: ERP")
 
 
 def test_the_words_survive_an_update_of_the_inventory():

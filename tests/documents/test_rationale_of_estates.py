@@ -245,7 +245,8 @@ def test_a_restore_is_met_only_with_replacement_hosts_and_asks_for_them():
     (lost,) = happens(text, "its site is lost").values()
     assert lost.way.endswith("met with conditions")
     (asked,) = (row for row in decisions(text) if "Replacement hosts" in row["Subject"])
-    assert "within 12 h" in asked["We recommend"]
+    assert "replacement hosts" in asked["We recommend"]
+    assert "within 12 h" in rows(text, "Decision", "Details")[0]["Details"]
 
 
 def test_a_failover_to_azure_says_so_and_assumes_nothing_against_it():

@@ -99,15 +99,15 @@ def test_a_method_names_only_what_the_design_has() -> None:
 
 
 @pytest.mark.sweep
-def test_a_shortage_is_told_once_with_what_would_do() -> None:
+def test_a_shortage_is_told_once_and_points_to_its_change() -> None:
     advice = advised(LOADED % (64, 100))
     assert assessment_of(advice).exit_status == 1
     text = report(advice, "en")
     assert "What cannot be built as specified" not in text
     assert "Not enough memory for a failed host" in text
     assert "Not enough memory for the replicas" in text
-    # 8 machines of 8 GB on each host of 64 GB: 5 hosts take the 37
-    assert re.findall(r"add (\d) more of these hosts", chapter(text, "Capacity")) == ["2", "4"]
+    assert "more of these hosts" not in text, "the plan alone says what would do"
+    assert "No. 1" in chapter(text, "Capacity")
 
 
 def test_a_method_is_ours_and_only_the_published_figure_has_a_footnote() -> None:

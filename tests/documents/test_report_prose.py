@@ -251,9 +251,10 @@ def test_the_risks_of_a_cure_that_two_systems_share_are_told_once_for_both():
     name = "Hyper-V Replica came with 2012, so neither end may be older."
     (scenario,) = (one for one in scenarios() if one.name == name)
     text = report(dated_advice(scenario.design), "en")
-    (row,) = (row for row in rows(text, "Problem") if "FROM OLD" in row["Recommended change"])
-    assert row["Recommended change"].count("New risk") == 1
-    assert "TO OLD" in row["Recommended change"]
+    advised = (row for row in rows(text, "Option", "Consequence") if "Recommended" in row["Option"])
+    (row,) = (row for row in advised if "FROM OLD" in row["Option"])
+    assert (row["Option"] + row["Consequence"]).count("New risk") == 1
+    assert "TO OLD" in row["Option"]
 
 
 @pytest.mark.parametrize("hosts", [2, 3, 4])

@@ -72,7 +72,9 @@ def values(question: Question, sites: list[str]) -> st.SearchStrategy[Value]:
         choices += [st.just(NO_LIMIT)] if question.words else []
     elif question.kind == "duration":
         units = st.sampled_from([1, 60, 3600, 86_400])
-        choices.append(st.builds(lambda amount, unit: amount * unit, st.integers(0, 3650), units))
+        choices.append(
+            st.builds(lambda amount, unit: amount * unit, st.integers(question.least, 3650), units)
+        )
         choices.append(st.just(NO_LIMIT))
     elif question.kind == "date":
         choices.append(st.dates().map(str))

@@ -173,9 +173,9 @@ def test_each_way_out_leads_to_a_design_that_is_met(stem):
     listed = result.to_dict()["customer_decisions"]
     faults = [own for own in listed if own["id"].startswith(("refused", "missed"))]
     ways = [(own["id"], way) for own in faults for way in own["choices"] if not way["current"]]
-    assert ("2025 on the hosts" if "ended" in stem else "asynchronous") in str(
-        [way["label"] for _, way in ways]
-    )
+    assert (
+        "hosts at Depot: Windows Server 2008 R2 → 2025" if "ended" in stem else "asynchronous"
+    ) in str([way["label"] for _, way in ways])
     for decision_id, way in ways:
         chosen = choose(design, decision_id, way["id"])
         after = assess(chosen)

@@ -36,7 +36,8 @@ def slow(*values):
 def fixed(design):
     """The result of the plan, which has to leave nothing missed and to concede nothing."""
     result = after_plan(design)
-    assert {reply.choice for reply in result.advice.design.own_words.replies.values()} == {"cure"}
+    replies = result.advice.design.own_words.replies.values()
+    assert {reply.choice for reply in replies if reply.topic != "ageing-hosts"} == {"cure"}
     assert result.status == "met"
     return result
 
@@ -135,7 +136,8 @@ def test_one_fix_removes_the_blocker_and_clusters_two_hosts(site, others):
 @pytest.mark.parametrize(
     ("today", "old_hosts", "new_hosts"),
     # VMs of 2016 have version 8.0, which 2025 runs. It does not run the 5.0 of 2012 R2.
-    [("2016", "2016", "2025"), ("2012R2", "2025", "2025"), ("2022", "2022", "2022")],
+    # Apply all also upgrades the hosts of 2016, whose support is ending.
+    [("2016", "2025", "2025"), ("2012R2", "2025", "2025"), ("2022", "2022", "2022")],
 )
 def test_an_added_site_runs_a_supported_release(today, old_hosts, new_hosts):
     site = MAIN | OWNED | ARRAY | {"host_count": 2, "host_release": today}

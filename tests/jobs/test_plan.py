@@ -10,6 +10,7 @@ import pytest
 
 from hyperv_ha_advisor import assess, choose, load
 from knowledge.briefing.answers.choosing import design_with_choice, design_with_plan
+from knowledge.briefing.answers.opening import advice_after_all_changes, improvements_of
 from knowledge.briefing.answers.replies import numbered_decisions, unmatched_replies
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.named_choices import choices_of
@@ -67,9 +68,10 @@ def test_the_plan_delivers(source):
     design = with_drawn_faults(source) if isinstance(source, int) else faulty(source)
     plan = plan_of(advice := assess(design).advice)
     applied = reopened(design_with_plan(advice)).advice
-    assert outcome(applied) == outcome(plan.after)
+    assert outcome(applied) == outcome(advice_after_all_changes(advice))
     assert not plan_of(applied)
-    assert made(applied).keys() == {step.id for step in plan.decisions}
+    improvements = {row.decision_id for row in improvements_of(advice)}
+    assert made(applied).keys() == {step.id for step in plan.decisions} | improvements
     assert (
         max(Counter(key for step in plan.steps for key in changed(step)).values(), default=1) == 1
     )

@@ -35,6 +35,7 @@ from knowledge.estate.assessment.provisos import Proviso
 from knowledge.text.briefing.replies import reply_answer_label, reply_subject
 from knowledge.text.briefing.signed_decisions import signed_outcome, signed_subject
 from knowledge.text.search.customer_decisions import DecisionText, listed_decision_text
+from knowledge.text.search.plan import finding_rows
 from knowledge.text.sentences import count_fitting_in_cell, split_into_sentences
 
 _BLANK = "–"
@@ -157,12 +158,25 @@ def options_of_plan_table(context: Context) -> Iterator[str]:
         if finding.state is State.OPEN and not finding.numbered.decision.is_postponed
         if finding.is_required or finding.improvement
     }
-    shown = _texts_of(context, lambda numbered: numbered.id in ids)
+    texts = _texts_of(context, lambda numbered: numbered.id in ids)
+    shown = [_without_what_page_one_tells(context, text) for text in texts]
     yield from _written(context, _options_table(context, "plan.options", shown), level=4)
     if any(
         option.choice.earlier_steps and option.order for text in shown for option in text.choices
     ):
         yield context.text("plan.in-order")
+
+
+def _without_what_page_one_tells(context: Context, text: DecisionText) -> DecisionText:
+    """Of a single change, page one has the words, and what it means to do nothing."""
+    changes = [option for option in text.choices if not option.choice.is_current]
+    if len(changes) != 1 or not text.is_advised(changes[0]):
+        return text
+    rows = finding_rows(context.advice, context.language)
+    if any((row.numbered.id, row.change) == (text.numbered.id, changes[0].label) for row in rows):
+        label = context.text("plan.as-in-summary", number=text.numbered.number)
+        changes = [changes[0]._replace(label=label)]
+    return text._replace(choices=tuple(changes))
 
 
 def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[_Table]:

@@ -57,6 +57,7 @@ _READ_APART = (
     "processors",
     "disk_gb",
     "cluster",
+    "partner_hosts",
     "second_copy.changed_gb",
     "second_copy.busy_hours",
     "second_copy.interval",

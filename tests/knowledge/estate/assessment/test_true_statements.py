@@ -181,7 +181,10 @@ def test_a_planned_guest_newer_than_the_hosts_needs_licences(guest, assured, ord
     [
         (UPGRADED, "to “SQL Server 2025”"),
         (UPGRADED | {"product": "exchange"}, "to “Exchange Server Subscription Edition”"),
-        (SQL | {"product_release": 2016, "guest_system": 2022}, "in App to SQL Server 2025"),
+        (
+            SQL | {"product_release": 2016, "guest_system": 2022},
+            "SQL Server 2016 → SQL Server 2025",
+        ),
     ],
 )
 def test_a_release_is_named_as_its_product_does(workload, said):

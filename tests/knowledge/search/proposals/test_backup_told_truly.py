@@ -189,7 +189,7 @@ def test_surviving_the_site_comes_before_minutes_after_a_host_failure():
     erp = {"product": "sql-server", "tolerated": {"outage": "2 min"}, "disaster": URGENT}
     result = assess(estate(east={"offsite": {"azure": "yes"}}, ERP=erp))
     assert (method(result), result.status) == ("azure-site-recovery", "at-risk")
-    assert "a replica on an Azure VM" in report(result)
+    assert "availability replica on an Azure VM" in report(result)
 
 
 @pytest.mark.sweep_repeats

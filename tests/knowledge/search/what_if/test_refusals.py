@@ -221,7 +221,7 @@ TOLD = {
         f"{SAN}, host_trust: workgroup, wishes: {{platform: host-cluster}}",
         "product: other",
         "only from Windows Server 2025",
-        ["one domain", "Windows Server 2025"],
+        ["one domain", "Windows Server 2022 → 2025"],
         "shared storage",
     ),
     "a cloud witness without a way to Azure": (
