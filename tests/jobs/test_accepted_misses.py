@@ -120,6 +120,7 @@ def test_a_hidden_miss_keeps_its_fix_when_the_fault_that_hides_it_is_accepted_to
     assert [point.question for point in fix.changed_answers] == ["host_release"]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     ("text", "old", "new", "expected"),
@@ -149,6 +150,7 @@ def test_an_edit_reopens_only_what_it_makes_worse(text, old, new, expected):
     assert state_of(choose(design, key, "accept"), key) == "accepted"
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(("names", "expected"), [("a", "accepted"), ("ac", "reopened")])
 def test_a_listed_vm_may_leave_but_not_be_replaced(names, expected):
@@ -161,6 +163,7 @@ def test_a_listed_vm_may_leave_but_not_be_replaced(names, expected):
     assert state_of(edited(design, listing(names)), key) == expected
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_partner_that_another_fix_adds_is_no_further_vm():
     """The last steps make a guest cluster of ERP DB, whose copy the slow link delays."""
@@ -186,6 +189,7 @@ def test_another_cause_for_the_same_requirement_is_not_accepted():
     assert state_of(edited(design, other), key) == "reopened"
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_refusal_stays_accepted_until_a_further_system_is_refused():
     mail = (
@@ -200,6 +204,7 @@ def test_a_refusal_stays_accepted_until_a_further_system_is_refused():
     assert state_of(edited(design, text + mail % "Archive"), key) == "reopened"
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("entity", "old"), [("site", "Colo"), ("site", "Depot"), ("workload", "Files")]
@@ -264,6 +269,7 @@ def is_no_worse(row, earlier):
     )
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("seed", range(4))
 def test_a_miss_stays_accepted_through_the_other_fixes_in_any_order(seed):

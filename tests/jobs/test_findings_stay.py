@@ -61,6 +61,7 @@ def opening(result):
     return next(line for line in page_one(result).splitlines() if line.startswith("**"))
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     "stem",
@@ -82,6 +83,7 @@ def test_the_rows_stay_after_apply_all(stem):
         assert max(len(cell.split()) for cell in cells) <= 40
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("seed", range(3))
 def test_the_rows_keep_their_numbers_in_whatever_order_they_are_taken(seed):

@@ -153,6 +153,7 @@ def test_signing_again_between_two_fixes_keeps_the_rest_of_the_plan():
     assert_all_changes_delivered(advice_after_all_changes(before), design_with_plan(again))
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("weak_points", [ONE_PATH | NO_WITNESS, {"host_release": 2016}])
 def test_signing_changes_no_improvement_beside_a_proposed_site(weak_points):
@@ -180,6 +181,7 @@ def test_signing_starts_no_new_search(draft, monkeypatch):
     assert_same_plan(draft, fresh_advice(version, draft), "signing")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_the_signed_fix_is_the_host_cluster_alone_and_can_be_chosen_back(draft):
     signed = fresh_advice(signed_version(draft), draft)
@@ -202,6 +204,7 @@ def test_a_second_signature_and_a_renaming_keep_what_was_applied(draft):
     assert_same_result(advice_after_all_changes(draft), reopened(renamed), "renaming")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_variant_that_is_only_in_the_signature_keeps_its_plan(draft):
     variant = with_variant(draft, 2)

@@ -41,6 +41,7 @@ def with_vms(design, total):
     return replace(design, workloads=(*design.workloads, tiny))
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     "name",
@@ -54,6 +55,7 @@ def test_the_twenty_first_system_changes_no_fix(name):
     assert recommended_fixes(smaller) == recommended_fixes(larger) != []
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("name", ["files-without-loss", HEALTH_CHECK])
 def test_the_three_hundred_and_first_vm_changes_no_fix(name):
@@ -75,6 +77,7 @@ def test_memory_is_enlarged_again_for_the_vms_that_later_steps_add():
     assert memory == [plan.steps[0]]
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_a_large_shortage_gets_larger_hosts_and_not_four_times_as_many():
     first = plan_of(assess(faulty("sixty-systems")).advice).steps[0]

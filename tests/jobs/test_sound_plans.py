@@ -89,6 +89,7 @@ def test_small_hosts_get_memory_and_nothing_else():
     assert changes_of_plan(broker(memory=128)) == [{("City", "host_installed_memory"): 256}]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     "short", [{"memory": 64}, {"memory": 160}, {"cores": 2}, {"mbps": 5}, {"memory": 96, "mbps": 5}]
@@ -106,6 +107,7 @@ def test_a_shortage_decides_neither_platform_nor_method(short):
     assert architecture(advice) == architecture(plan_of(advice).after) == architecture(broker())
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("memory", [128, 512])
 def test_nothing_is_bought_for_a_target_that_no_method_reaches(memory):
@@ -124,6 +126,7 @@ def test_a_target_out_of_reach_is_relaxed_before_a_shortage_is_mended():
     assert list(changed(second.best_fix)) == [("City - North", "replica_mbps")]
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     "asked", ["wishes: {guest_layer: guest-cluster}", "deployment: clustered, instances: 2"]
@@ -154,6 +157,7 @@ def id_of_two_layers(advice):
     return next(trade.id for trade in trades_of(advice) if trade.topic == "combined-clustering")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_the_second_node_goes_with_a_guest_cluster_and_azure_is_a_step_of_its_own():
     disaster = ", disaster: {outage: 8 h, loss: 1 h}"
@@ -183,6 +187,7 @@ def test_an_old_guest_gets_a_release_that_all_its_hosts_run(hosts, recovery_host
     assert bool(ordered(plan_of(advice).after, "windows-licence")) == (hosts == 2016)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("recovery_hosts", [2016, 2019])
 def test_ageing_hosts_are_a_row_of_their_own_with_the_recovery_site_first(recovery_hosts):
@@ -198,6 +203,7 @@ def test_ageing_hosts_are_a_row_of_their_own_with_the_recovery_site_first(recove
     assert assess(choose(design, row["decision"], "stay")).to_dict()["improvements"] is None
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_two_spare_hosts_get_a_witness_and_not_a_fifth_server():
     advice = advice_on(f"""
@@ -258,6 +264,7 @@ workloads:
     assert (result.status, orders.deployment, orders.copy.synchronous) == ("met", "ag", True)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("trust", ["trusted", "untrusted"])
 @pytest.mark.parametrize(

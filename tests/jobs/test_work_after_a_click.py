@@ -40,6 +40,7 @@ def with_remark(advice, remark):
     return advice_with_own_words(advice, words)
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize("stem", [HEALTH_CHECK, "no-second-site", "near-sites"])
 def test_titles_and_remarks_start_no_search(stem):
@@ -55,6 +56,7 @@ def test_titles_and_remarks_start_no_search(stem):
     assert report(advice, "en") == report(reopened(stated_design(advice)).advice, "en")
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize("stem", ["no-second-site", "files-without-loss"])
 def test_what_is_taken_after_typing_a_title_keeps_the_title(stem):
@@ -81,6 +83,7 @@ def test_the_page_keeps_its_plan_when_the_customer_is_named():
     assert plan_of(at.session_state["advice"]) is plan
 
 
+@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("source", "places"),
@@ -104,6 +107,7 @@ def test_accepting_a_miss_starts_from_the_known_fixes(source, places):
     assert report(advice, "en") == report(reopened(design).advice, "en")
 
 
+@pytest.mark.long_sweep
 @pytest.mark.sweep
 def test_taken_fixes_add_no_search_to_the_next_report():
     design = faulty("factory")
