@@ -54,7 +54,7 @@ then.unknown: {en: "{changes}, no known fault would remain, but some requirement
 to-enter: {en: "That takes further answers: {what}.", ja: "判定には、{what}の回答が必要になる。"}
 provided: {en: "That depends on {what}.", ja: "この見込みは、{what}を前提とする。"}
 partial: {en: "This plan is partial: the other fixes are worked out once these points are decided.", ja: "ここに示す対策は一部であり、残りは、これらの決定後に検討する。"}
-no-steps: {en: "The problems are listed below; we have no change of the design to recommend for them.", ja: "問題点を次に示す。推奨できる設計変更は見つかっていない。"}
+no-steps: {en: "For the open problems below, we have no change of the design to recommend.", ja: "次に示す未解決の問題点には、推奨できる設計変更が見つかっていない。"}
 
 # The result once rows are decided.
 accepted.one: {en: "The risk of No. {numbers} was accepted.", ja: &accepted "No. {numbers}のリスクは受容済みである。"}

@@ -251,3 +251,13 @@ def test_a_new_release_of_a_product_takes_an_assumed_guest_os_along():
     change = assess(design).to_dict()["plan"]["changes"][0]
     after = choose(design, change["decision"], change["choice"])
     assert after.workload("Mail").answers["guest_system"] == "2019"
+
+
+@pytest.mark.sweep
+def test_several_old_releases_are_upgraded_in_one_sentence():
+    old = (
+        f"name: {name}, product: other, guest_system: {release}, memory: 8, {SMALL}"
+        for name, release in (("Tills", "2012"), ("Scales", "2012R2"))
+    )
+    (row,) = findings(assess(design_of(*old)))
+    assert "Windows Server 2012 and 2012 R2 → 2022" in row["Recommended change"]

@@ -34,8 +34,12 @@ from knowledge.text.estate.machine_sets import display_name_for_subjects, join_n
 from knowledge.text.estate.one_cluster import join_sites_prerequisites_sentence
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.explanation import answer_text, duration_text, noted_name
-from knowledge.text.plan.releases import product_with_release_name, release_number, upgrade_caveats
-from knowledge.text.releases import windows_release_name
+from knowledge.text.plan.releases import (
+    product_with_release_name,
+    release_number,
+    upgrade_caveats,
+    windows_releases_text,
+)
 from knowledge.text.sentences import (
     capitalise_first_letter,
     join_phrases_for_table_cell,
@@ -43,7 +47,8 @@ from knowledge.text.sentences import (
 )
 
 _OF_CAPACITY = (*MEMORY_QUESTIONS, "volume_gb", "s2d.drives", "s2d.drive_gb", "replica_mbps")
-_RELEASES = ("product_release", "guest_system", "host_release")
+_PRODUCT = "product_release"
+_RELEASES = (_PRODUCT, "guest_system", "host_release")
 
 
 @dataclass(frozen=True)
@@ -173,32 +178,35 @@ class FixWriter:
         what = join_phrases_for_table_cell(risks, self.language)
         return what and phrase("deciding.effect.brings", self.language, what=what)
 
-    def _new_releases(self) -> Iterator[tuple[Point, str]]:
-        """Yield each answer that replaces a known release, with both releases in words."""
-        net, language = self.net, self.language
+    def _replaced_releases(self) -> Iterator[tuple[Point, str, str]]:
+        """Yield each answer that replaces a known release, with the old and the new one."""
+        net = self.net
         for point, now in net.answers:
             owners = net.old.workloads if point.entity == "workload" else net.old.sites
             if point.question not in _RELEASES or point.label not in owners:
                 continue
             was = answer_at(net.before, point)
-            if point.question == "product_release" and was.status == GIVEN:
+            if point.question == _PRODUCT and was.status == GIVEN:
                 old, new = (
-                    product_with_release_name(blueprint, point.label, language)
+                    product_with_release_name(blueprint, point.label, self.language)
                     for blueprint in (net.old, net.new)
                 )
-                yield point, f"{old} → {new}"
-            elif point.question != "product_release" and {was.value, now} <= {*WINDOWS_SERVER}:
-                old = windows_release_name(str(was.value), language)
-                yield point, f"{old} → {release_number(str(now))}"
+                yield point, old, new
+            elif point.question != _PRODUCT and {was.value, now} <= {*WINDOWS_SERVER}:
+                yield point, str(was.value), release_number(str(now))
 
     def _release_sentences(self) -> Iterator[str]:
-        alike = group_by_key(
-            ((point.question, text), point) for point, text in self._new_releases()
+        """Yield a sentence for each new release, with all the old ones that it replaces."""
+        replaced = sorted(
+            self._replaced_releases(), key=lambda entry: _RELEASES.index(entry[0].question)
         )
-        for (question, change), points in sorted(
-            alike.items(), key=lambda item: _RELEASES.index(item[0][0])
-        ):
-            yield self._say(f"release.{question}", who=self._owners(points), change=change)
+        alike = group_by_key(((point.question, new), (point, old)) for point, old, new in replaced)
+        for (question, new), pairs in alike.items():
+            releases = dict.fromkeys(old for _, old in pairs)
+            join = join_names_with_and if question == _PRODUCT else windows_releases_text
+            who = self._owners([point for point, _ in pairs])
+            change = f"{join(releases, self.language)} → {new}"
+            yield self._say(f"release.{question}", who=who, change=change)
 
     def _loss_sentences(self) -> Iterator[str]:
         net, language = self.net, self.language
@@ -240,7 +248,7 @@ class FixWriter:
 
     def _other_answers(self) -> list[Change]:
         told = {figure.point for figure in (*self._sizes(), *self.net.targets)}
-        told.update(point for point, _ in self._new_releases())
+        told.update(point for point, _, _ in self._replaced_releases())
         return [change for change in self.net.answers if change[0] not in told]
 
     def _instructions(self, answers: Iterable[Change]) -> Iterator[str]:
