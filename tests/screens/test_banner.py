@@ -55,7 +55,7 @@ def test_an_accepted_miss_is_named_before_and_after_the_other_changes(language):
 def test_a_partial_plan_promises_nothing(monkeypatch):
     monkeypatch.setattr(budget, "BUDGET", 0)
     assert plan_of(fresh_advice(TWO_FAULTS)).is_partial
-    assert "mended in part" in banner(TWO_FAULTS)[1]
+    assert "fixed in part" in banner(TWO_FAULTS)[1]
 
 
 @pytest.mark.parametrize("sentences", [sentences_before_plan, sentences_with_plan])
