@@ -13,7 +13,7 @@ from documents.writing.markdown import escape
 from documents.writing.outline import Section
 from knowledge.briefing.answers.findings import State
 from knowledge.text.estate.refusal_grounds import SourcedText
-from knowledge.text.plan.table import FindingsTable
+from knowledge.text.search.findings_table import FindingsTable
 from knowledge.text.search.plan import PlanRow
 
 

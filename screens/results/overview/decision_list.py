@@ -34,13 +34,13 @@ from screens.questionnaire.widgets import Style
 from screens.results.change_dialog import show_offer_button
 from screens.results.decision_offers import offer_for_choice
 from screens.results.own_words import save_own_words, show_validated_text_field
-from screens.session import selection, state
+from screens.session import open_tab, selection, state
 from screens.session.design_edits import Place
 from screens.steps.fields import show_question_field
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters, prose
 from screens.streamlit_support.language import current_language, ui_text
 
-OPEN, ASKED_FOR = "decisions-open", "decision-asked-for"
+OPEN, ASKED_FOR = open_tab.DECISIONS_OPEN, "decision-asked-for"
 _MAX_FIELDS, _FIELD_WIDTH = 4, 260
 _COLUMN_WIDTHS = (3.4, 4.6, 3, 1.4)
 
@@ -48,12 +48,6 @@ _COLUMN_WIDTHS = (3.4, 4.6, 3, 1.4)
 def is_open() -> bool:
     """Tell whether the overview shows the findings and the other decisions."""
     return bool(st.session_state.get(OPEN))
-
-
-def open_with_focus() -> None:
-    """Callback: show the decisions. The button that was pressed goes, so theirs gets the focus."""
-    st.session_state[OPEN] = True
-    focus_widget("open-decisions")
 
 
 def show_decisions_button(advice: Advice) -> None:
