@@ -26,7 +26,7 @@ from hyperv_ha_advisor import assess, choose, load
 from knowledge.advice import Advice
 from knowledge.briefing.answers.choosing import design_with_choice
 from knowledge.briefing.answers.keeping import advice_with_own_words
-from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.answers.replies import open_decisions
 from knowledge.briefing.choices.named_choices import choices_of
 from knowledge.text.search.customer_decisions import customer_decision_texts
 
@@ -92,7 +92,7 @@ def _accepting_against_first_search() -> float:
     advice = assess(estates.distinct(4)).advice
     first_search, later = seconds_for_decisions(advice), []
     for _ in range(3):
-        numbered = numbered_decisions(advice)[0]
+        numbered = open_decisions(advice)[0]
         design = design_with_choice(advice, numbered, choices_of(advice, numbered.decision)[-1])
         advice = advice_with_own_words(advice, design.own_words) or assess(design).advice
         later.append(seconds_for_decisions(advice))

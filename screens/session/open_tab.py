@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import streamlit as st
 
-from screens.questionnaire.goto_question import focus_widget
-
 FIRST, WHY, ARCHITECTURE = "overview", "why", "architecture"
 """``WHY`` explains the selected site or system, whose name stays out of the browser's history."""
 STEPS = ("machines", "locations", "needs", "fixed", "follow-up")
@@ -100,9 +98,3 @@ def sync_open_screen_with_url() -> None:
         st.query_params.pop("answers", None)
     elif "answers" not in st.query_params:
         st.query_params["answers"] = "open"
-
-
-def show_decisions_with_focus() -> None:
-    """Callback: show the decisions. The button that was pressed goes, so theirs gets the focus."""
-    st.session_state[DECISIONS_OPEN] = True
-    focus_widget("open-decisions")

@@ -12,6 +12,7 @@ from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.signatures import MAX_SIGNATURES
 from knowledge.briefing.approval.approving import approved
 from knowledge.text.search.customer_decisions import open_decision_lines
+from screens.questionnaire.goto_question import show_decisions_with_focus
 from screens.session import open_tab, state
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
@@ -30,7 +31,7 @@ def show_signing_form() -> bool:
         if st.button(ui_text("screens.decide.go"), key="sign-to-decisions"):
             st.session_state.pop(DIALOG_KEY, None)
             open_tab.go_to_screen(open_tab.FIRST)
-            open_tab.show_decisions_with_focus()
+            show_decisions_with_focus()
             st.rerun()
     # Enter after the first field would sign without the signer.
     with st.form("sign", border=False, enter_to_submit=False):

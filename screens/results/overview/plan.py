@@ -14,10 +14,10 @@ from knowledge.text.search.plan import PlanRow, finding_rows
 from screens.common.knowledge_links import record_link
 from screens.common.summary_text import plural_text
 from screens.common.verdict_badge import badge
+from screens.questionnaire.goto_question import show_decisions_with_focus
 from screens.results.change_dialog import opener_of_dialog, show_offer_button
 from screens.results.decision_offers import offer_for_choice, offer_for_plan
 from screens.results.overview import decision_list
-from screens.session import open_tab
 from screens.streamlit_support.escape_markdown import escaped, prose
 from screens.streamlit_support.language import current_language, ui_text
 
@@ -34,12 +34,12 @@ def show_banner_buttons(advice: Advice) -> None:
     plan, count = plan_of(advice), _count_changes(advice)
     if count:
         label = plural_text("screens.banner.show", count)
-        st.button(label, key="ways-out", on_click=open_tab.show_decisions_with_focus)
+        st.button(label, key="ways-out", on_click=show_decisions_with_focus)
         label = ui_text("screens.plan.apply-one" if count == 1 else "screens.plan.apply")
         show_offer_button(label, "cure-apply", offer_for_plan(advice, plan), type="primary")
     elif plan and not all(fault.cannot_be_judged for fault in plan.decisions):
         label = ui_text("screens.banner.show.problems")
-        st.button(label, key="ways-out", on_click=open_tab.show_decisions_with_focus)
+        st.button(label, key="ways-out", on_click=show_decisions_with_focus)
 
 
 def show_findings(advice: Advice) -> None:
