@@ -36,6 +36,7 @@ from facts.tiers import COPY_INTERVAL, is_inherited
 from facts.value_class import value_class
 
 GIVEN, ASSUMED, NOT_ASKED = "given", "assumed", "not asked"
+_WITNESS, _AZURE_CONNECTION = "wishes.witness", "witness.azure"
 NO_BACKUP = ("none", "checkpoints")
 BLANKS = (PROPOSE, NO_LIMIT, NOT_STATED)
 """Values that count as no answer, and so leave room for a proposal."""
@@ -260,6 +261,12 @@ def implied_by_site(site: Entity) -> dict[str, Implied]:
     )
     if is_first_backup and site.answers.get("existing.backup", NOT_STATED) == NOT_STATED:
         implied["existing.backup"] = Implied("no", ("machine_backup",))
+    has_cloud_witness = (
+        site.answers.get("standing") == "yes"
+        and site.today.get(_WITNESS, site.answers.get(_WITNESS)) == "cloud"
+    )
+    if has_cloud_witness and _AZURE_CONNECTION not in site.answers:
+        implied[_AZURE_CONNECTION] = Implied("yes", ("standing", _WITNESS))
     if memory := memory_for_vms_after_plan(site):
         implied[FOR_MACHINES] = Implied(memory, (INSTALLED,))
     return implied

@@ -215,9 +215,11 @@ class Fault(Decision):
         return self.fixes[0]
 
     def is_about(self, obstacle: Obstacle) -> bool:
-        """Tell whether this is the refusal of the site or workload that has an obstacle."""
+        """Tell whether this is the refusal to which an obstacle belongs."""
         names = self.workloads if obstacle.subject == "workload" else self.sites
-        return isinstance(self, Refused) and obstacle.name in names
+        if not (isinstance(self, Refused) and obstacle.name in names):
+            return False
+        return ("" if obstacle.decision else obstacle.option) in self.causes
 
     def has_to_remove(self, obstacle: Obstacle) -> bool:
         """Tell whether an obstacle is for this fault's fix, and not for a later step."""
@@ -236,6 +238,11 @@ class Refused(Fault):
     names: tuple[str, ...]
     obstacles: tuple[tuple[str, str], ...]
     """Each topic with its refused option."""
+
+    @property
+    def causes(self) -> frozenset[str]:
+        """The ids of its findings, and "" if any option is refused."""
+        return frozenset("" if topic else option for topic, option in self.obstacles)
 
     @property
     def is_for_missed_target(self) -> bool:

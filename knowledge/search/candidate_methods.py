@@ -10,13 +10,15 @@ from facts.design import Design
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_ids_with_trait
 from facts.question_bank import Value
 from knowledge.advice import Advice
+from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
+from knowledge.estate.blueprint.backup import DAY_S, OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Workload
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import figure
 from knowledge.search.candidate_changes import blamed_workload, is_shortage
-from knowledge.search.changes import Change, Point, answer_at, design_with_changes
+from knowledge.search.changes import Change, Point, answer_at, changes_at_site, design_with_changes
 from knowledge.search.effort import effort_of_changing
 from knowledge.search.methods.designs import (
     STRETCHED,
@@ -28,6 +30,7 @@ from knowledge.search.methods.new_site import upgrade_for_new_site
 from knowledge.search.methods.rows import Method, verdict_of_objection
 from knowledge.search.methods.table import OFFERED, MethodTable, method_table_on_whole_design
 from knowledge.search.methods.unblocking import ways_out_for_method
+from knowledge.search.proposals.offers import unstated_backup_figures_needed
 from knowledge.search.what_if.cluster_blockers import replacement_controllers
 from knowledge.tables.worthwhile_answers import is_stated_as_unavailable
 from knowledge.terms import BARRING, Verdict
@@ -50,7 +53,10 @@ class MethodUse:
     @property
     def effort(self) -> int:
         """The effort of the method plus the effort of the changes that it needs."""
-        return self.row.change_effort + effort_of_changing(point for point, _ in self.needs)
+        points = [point for point, _ in self.needs]
+        if self.row.id == BACKUP_RESTORE:  # the method has counted the backup, whatever its figures
+            points = [point for point in points if not point.question.startswith("offsite.")]
+        return self.row.change_effort + effort_of_changing(points)
 
     @cached_property
     def advice(self) -> Advice:
@@ -123,8 +129,39 @@ class MethodUse:
 
 def methods_meeting_requirement(advice: Advice, target: Row) -> list[MethodUse]:
     """Return the methods that meet a requirement without other changes, the smallest first."""
-    uses = [MethodUse(table, row) for table, row in _other_methods_to_try_for_row(advice, target)]
+    uses = [
+        _first_offsite_backup(table, row) or MethodUse(table, row)
+        for table, row in _other_methods_to_try_for_row(advice, target)
+    ]
     return _sorted_methods_meeting_target(uses, target)
+
+
+def _first_offsite_backup(table: MethodTable, method: Method) -> MethodUse | None:
+    """Return the restore from a new off-site backup, with figures, for a lone site that can wait.
+
+    Without its figures a restore cannot be judged, and a recovery site would be the only fix. At an
+    existing site "no off-site backup" only describes today, so one may still be bought.
+    """
+    advice, workload = table.advice, table.workload
+    blueprint, site = blueprint_of(advice), advice.design.site(workload.site)
+    if method.id != BACKUP_RESTORE or len(blueprint.sites) > 1:
+        return None
+    point = Point("site", (site.name,), OFFSITE_BACKUP)
+    stated, is_existing = answer_at(advice, point), blueprint.clusters[workload.cluster].existing
+    if stated.value == "yes" or (is_stated_as_unavailable(stated) and not is_existing):
+        return None
+    needs = [
+        need
+        for other in blueprint.workloads.values()
+        for need in other.requirements
+        if need.event is Event.SITE
+    ]
+    if any(limit is not None and limit < DAY_S for need in needs for limit in (need.rto, need.rpo)):
+        return None
+    trial = blueprint_of(table.row_after_changes(method, [(point, "yes")]).advice)
+    figures = unstated_backup_figures_needed(trial, site, [*trial.workloads.values()])
+    changes = ((point, "yes"), *changes_at_site(site.name, figures))
+    return MethodUse(table, table.row_after_changes(method, changes), changes)
 
 
 def refused_methods_with_way_out(advice: Advice, target: Row) -> list[MethodUse]:

@@ -27,7 +27,11 @@ from knowledge.search.candidate_methods import (
     refused_methods_with_way_out,
 )
 from knowledge.search.change_builders import site_change
-from knowledge.search.changes import Change, design_with_changes, places_in_design
+from knowledge.search.changes import (
+    Change,
+    design_with_changes,
+    places_in_design,
+)
 from knowledge.search.closest_figures import (
     ClosestTargets,
     change_relaxing_limit,
@@ -74,6 +78,13 @@ def cures_for_row(advice: Advice, row: Row) -> list[Cure]:
         return []
     find = partial(_find_cures, advice, row, partial(is_sound_for_directory, advice, row))
     return cached_across_keeping(advice, f"cures {row.key}", find)
+
+
+def cure_by_proven_method(advice: Advice, row: Row) -> Cure | None:
+    """Return the smallest change of method that meets a row which cannot be judged today."""
+    uses = methods_meeting_requirement(advice, row)
+    cures = _cures_by_changing_method(uses, row, inf, partial(is_sound_for_directory, advice, row))
+    return next((cure for cure in cures if cure.ends_search), None)
 
 
 def cures_copying_controllers(advice: Advice, row: Row) -> list[Cure]:

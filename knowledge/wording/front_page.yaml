@@ -13,6 +13,7 @@ set-up.replication: {en: "Set up replication to {target} for {whom}: {method}.",
 set-up.broker: {en: "Add the Hyper-V Replica Broker role to the existing cluster at {sites}.", ja: "{sites}の既設クラスターに、Hyper-V レプリカ ブローカーの役割を追加する。"}
 set-up.certificates: {en: "Install certificates for Hyper-V Replica on the existing hosts at {sites}.", ja: "{sites}の既設ホストに、Hyper-V レプリカ用の証明書を導入する。"}
 assesses: {en: "This document assesses the existing platform: {what}.", ja: "本書は、既設の基盤である{what}を評価する。"}
+presumes: {en: "The existing hosts or their storage are not fully specified, so we assume {what}.", ja: "既設のホストやストレージに未指定の項目があるため、本書では{what}を想定する。"}
 assesses.instead: {en: "The existing cluster at {sites} is not supported as specified. The results therefore describe a fallback, not what runs today: {what}.", ja: "{sites}の既設クラスターは、指定どおりの構成ではサポート対象外である。このため本書は、現状ではなく代替構成 ({what}) を評価する。"}
 release: {en: "Hyper-V runs on {release}.", ja: "ホストには{release}の Hyper-V を使用する。"}
 at: {en: "{what} at {site}", ja: "{site}に{what}"}

@@ -202,6 +202,7 @@ protect.site-loss: {en: "Protect {who} against a disaster with {method}.", ja: "
 protect.restore: {en: "Keep a backup of {who} off site, and restore it after a disaster.", ja: "{who}のバックアップを遠隔地に保管し、被災時はそこから復元する。"}
 protect.at: {en: "Protect {who} with {method}, at {site}.", ja: "{who}の災害対策に{method}を使用し、復旧先は{site}とする。"}
 loses: {en: "{who} would no longer be protected by {methods} in this design.", ja: "{who}は{methods}の保護対象から外れる。"}
+timed-restore: {en: "Before ordering, have the supplier prove this by a timed restore to these hosts.", ja: "発注前に、これらのホストへの復元を調達先に実測させ、この速度が出ることを確認する。"}
 measure-first: {en: "Measure first: the daily change at {sites} is only assumed.", ja: "{sites}の 1 日のデータ変更率は仮定であるため、先に実測する。"}
 upgrade-first: {en: "Upgrade {sites} first, so that the replicas can still start.", ja: "レプリカを起動できる状態を保つため、{sites}を先にアップグレードする。"}
 upgrade-work: {en: "The order excludes this work, any rebuilding, compatibility tests and unlisted licences.", ja: "この作業、再構築、互換性の確認、一覧にないライセンスは、調達品に含まない。"}

@@ -77,6 +77,7 @@ copy.asynchronous: {en: "{what}, asynchronous", ja: "{what} (非同期)"}
 
 risk.none: {en: No risk was found beyond the effects of failures., ja: 障害時の影響のほかに、特記するリスクはない。}
 risk.waiting: {en: "The risks at {sites} cannot be listed in full until the release and number of the hosts are known.", ja: "{sites}のリスクは、ホストのバージョンと台数が決まるまで確定できない。"}
+risk.not-ruled-out: {en: "{what} (possible, as an answer is missing)", ja: "{what} (未回答の項目があり、可能性を否定できない)"}
 risk.unconfirmed: {en: "{what} (on our assumptions)", ja: "{what} (前提条件による)"}
 risk.possible: {en: "depending on unconfirmed answers, also {whom}", ja: "未確認の前提によっては{whom}も該当"}
 risk.for: {en: "For {names} – {said}", ja: "{names}: {said}"}

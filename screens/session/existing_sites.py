@@ -5,8 +5,6 @@ This module does not use Streamlit.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from facts.design import Design
 from facts.question_bank import UNKNOWN, Value
 from knowledge.search.proposals.open_points import STORAGE, storage_is_open
@@ -50,15 +48,3 @@ def with_all_sites_marked(design: Design, *, is_existing: bool) -> Design:
     for site in places_of_kind(design, "site"):
         design = with_site_marked(design, site, is_existing=is_existing)
     return design
-
-
-def witness_edits(answers: Mapping[str, Value], witness: Value | None) -> dict[str, Value | None]:
-    """Return the answers that state an existing witness.
-
-    Hosts with a cloud witness reach Azure. By default they do not, and the witness would be
-    refused.
-    """
-    edits = {WITNESS: witness}
-    if witness == "cloud" and AZURE_CONNECTION not in answers:
-        edits[AZURE_CONNECTION] = "yes"
-    return edits

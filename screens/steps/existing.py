@@ -23,7 +23,6 @@ from screens.session.existing_sites import (
     WITNESS,
     is_existing_site,
     with_site_marked,
-    witness_edits,
 )
 from screens.steps.fields import PLAIN, show_field_with_short_label
 from screens.streamlit_support.controlled import (
@@ -73,7 +72,7 @@ def show_switches_witness_and_backup_fields(site: Place) -> None:
         _show_fact(_BUTTONS, site, SWITCHES, labels)
     witnesses = _option_labels(WITNESS)
     del witnesses["none"]  # the word for "not specified"; "no witness" is another one
-    _show_fact(st.selectbox, site, WITNESS, witnesses, partial(witness_edits, answers))
+    _show_fact(st.selectbox, site, WITNESS, witnesses)
     if AZURE_CONNECTION in answers:
         show_field_with_short_label(site, AZURE_CONNECTION, PLAIN)
     _show_fact(st.selectbox, site, BACKUP, _option_labels(BACKUP))
@@ -89,12 +88,8 @@ def _show_fact(
     site: Place,
     question_id: str,
     labels: Mapping[Any, str],
-    edits_for: Callable[[Value | None], Mapping[str, Value | None]] | None = None,
 ) -> None:
-    """Show today's answer among ``labels`` and "Not known", which removes the answer.
-
-    ``edits_for`` returns the answers to set for a choice, if there may be more than one.
-    """
+    """Show today's answer among ``labels`` and "Not known", which removes the answer."""
     question, language = by_id("site")[question_id], current_language()
     given = todays_answers_at(state.design(), site).get(question_id, UNKNOWN)
     options = {**labels, _NOT_KNOWN: ui_text("screens.existing.not-known")}
@@ -104,8 +99,7 @@ def _show_fact(
         options[given] = answer_text(question, given, language)
 
     def commit(chosen: Value) -> None:
-        value = chosen or None
-        selection.commit_answer_edits(site, edits_for(value) if edits_for else {question_id: value})
+        selection.commit_answer_edits(site, {question_id: chosen or None})
 
     key = question_widget_key(site, question, PLAIN.scope)
     show_controlled_choice_widget(

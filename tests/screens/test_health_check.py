@@ -132,7 +132,6 @@ def test_hosts_that_are_to_be_replaced_show_their_proposal():
 def test_a_cloud_witness_in_use_is_not_refused_for_lack_of_azure():
     at = step_four()
     answer(at, field("wishes.witness"), "cloud")
-    assert asking(at, field("witness.azure")).value == "yes"
     assert at.session_state["advice"].decision("witness", "Main").chosen == "cloud"
 
 

@@ -10,7 +10,7 @@ from documents.chapters.changes import decisions_as_signed
 from documents.chapters.decisions import format_decision_numbers
 from documents.chapters.figures import figure_with_caption
 from documents.chapters.page_one import decision_tables, plan, planned_changes, requirements
-from documents.chapters.page_one.copy_remarks import remarks_on_copies
+from documents.chapters.page_one.copy_remarks import remarks_on_copies, replicated_vms_text
 from documents.chapters.page_one.main_risks import main_risks_list
 from documents.chapters.page_one.titles import heading_or_bold_title
 from documents.chapters.page_one.topology import fenced_mermaid_flowchart
@@ -28,6 +28,7 @@ from knowledge.briefing.answers.opening import (
 )
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import sites_with_other_platform
+from knowledge.briefing.emphasis.requests import workloads_with_stand_in_copy
 from knowledge.briefing.plan.planning import plan_with_accepted_misses
 from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.assessment.of_advice import vsphere_migrations
@@ -85,7 +86,9 @@ def _work_and_purchases(context: Context) -> Iterator[str]:
     has_changes, is_signed = after is not context.advice, decisions_as_signed(context) is not None
     is_with_changes = has_changes and not is_signed
     ordered = replace(context, advice=after) if is_with_changes else context
-    yield from planned_changes.planned_changes_section(ordered, changes_without_row(context.advice))
+    yield from planned_changes.planned_changes_section(
+        ordered, changes_without_row(context.advice), named_sites=context.sites
+    )
     if not (
         purchases := purchase.purchase_summary_paragraph(ordered, is_listed=not is_with_changes)
     ):
@@ -160,6 +163,8 @@ def _sites_by_wording_key(context: Context) -> dict[str, list[str]]:
     new = [site for site in context.sites if site not in existing]
     if any(map(blueprint.is_running_cluster_refused, existing)):
         key = "assesses.instead"
+    elif any("platform" in blueprint.clusters_at(site)[0].unobserved for site in existing):
+        key = "presumes"
     elif any(change.entity == "site" and change.name in existing for change in blueprint.planned):
         key = "changes"
     else:
@@ -210,11 +215,12 @@ def _copy_destination_sentences(context: Context) -> Iterator[str]:
 
     If there are many target sites, only refer to the section on site loss.
     """
-    clusters = context.blueprint.clusters
+    clusters, stand_ins = context.blueprint.clusters, workloads_with_stand_in_copy(context.advice)
     by_target = group_by_key(
         (clusters[workload.copy.target].site, workload)
         for workload in context.workloads
         if workload.copy and workload.copy.is_on_another_cluster
+        if workload.name not in stand_ins
     )
     if len(by_target) > _MAX_TARGETS:
         yield context.with_section_reference(context.text("front_page.copies.many"), "site-loss")
@@ -228,7 +234,7 @@ def _copy_destination_sentences(context: Context) -> Iterator[str]:
         if copied := [workload for workload in workloads if workload.name not in running]:
             yield context.text(
                 "front_page.copies",
-                vms=context.vm_count_text(sum(len(workload.stated_members) for workload in copied)),
+                vms=replicated_vms_text(context, copied),
                 sources=context.display_names((workload.site for workload in copied), "site"),
                 target=escape(target),
             )
@@ -290,7 +296,8 @@ def _describe_hosts_of_one_platform(context: Context, clusters: Sequence[Cluster
         key = "clusters"
     else:
         key = "stretched" if first.stretched else "cluster"
-    if first.clustered and not first.undecided:
+    is_presumed = "platform" in first.unobserved
+    if first.clustered and (is_presumed or not first.undecided):
         storage = context.text(f"front_page.storage.{first.storage.kind}")
     values = {"hosts": hosts, "count": len(clusters), "storage": storage}
     if key == "stretched" and all(site.buildings):
@@ -298,7 +305,8 @@ def _describe_hosts_of_one_platform(context: Context, clusters: Sequence[Cluster
         key = "buildings" if hosts % 2 or hosts == 2 else "buildings.halved"
         values |= {"places": escape(places), "half": hosts // 2}
     text = context.text(f"front_page.{key}", **values)
-    return context.text("report.foremost", option=text) if "platform" in first.undecided else text
+    is_open = "platform" in first.undecided and not is_presumed
+    return context.text("report.foremost", option=text) if is_open else text
 
 
 def _added_guest_methods_sentences_if_few(context: Context, *, without: Collection[str]) -> str:

@@ -1,7 +1,8 @@
 """What is refused to each site and workload. Those with equal refusals share a decision.
 
 Three Exchange servers that all ask for Hyper-V Replica are one question to the customer. A workload
-that is refused only because its site gets no cluster is none: the site's fix settles it.
+that is refused only because its site gets no cluster is none: the site's fix settles it. A site
+with no witness and no backup has two, because the customer may mend one and accept the other.
 """
 
 from __future__ import annotations
@@ -33,6 +34,12 @@ def refused_options_by_subject(advice: Advice) -> Mapping[Who, Barred]:
     )
     followers = {("workload", name) for name in site_by_workload_refused_for_no_cluster(advice)}
     return {name: frozenset(what) for name, what in by_name.items() if name not in followers}
+
+
+def divided_by_cause(refusal: Barred) -> list[Barred]:
+    """Return the refused options, which follow from each other, and then each finding alone."""
+    parts = group_by_key(("" if pair[0] else pair[1], pair) for pair in sorted(refusal))
+    return [frozenset(parts[finding]) for finding in sorted(parts)]
 
 
 def site_by_workload_refused_for_no_cluster(advice: Advice) -> Mapping[str, str]:

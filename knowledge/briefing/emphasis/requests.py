@@ -7,13 +7,20 @@ from facts.question_bank import by_id
 from knowledge.advice import Advice, DecisionTaken, Option
 from knowledge.decisions import DECISIONS
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.parts import is_witness_replaced
 from knowledge.estate.planning.stated.owned_facts import is_part_owned
+from knowledge.reasoning.explain.obstacles import refused_wish
 
 
 def describes_existing_site(advice: Advice, decision: DecisionTaken) -> bool:
     """Return whether the option that the user stated for a decision is what the site has today."""
     question = DECISIONS[decision.topic].wish
     if decision.subject != "site" or not question:
+        return False
+    blueprint = blueprint_of(advice)
+    if decision.topic == "witness" and is_witness_replaced(
+        blueprint, blueprint.clusters_at(decision.name)[0]
+    ):
         return False
     return is_fact_of_today(advice, decision.name, question)
 
@@ -29,6 +36,17 @@ def is_fact_of_today(advice: Advice, site_name: str, question_id: str) -> bool:
         and not advice.is_ours("site", site_name, question_id)
         and is_part_owned(blueprint_of(advice), site_name, question.states)
     )
+
+
+def workloads_with_stand_in_copy(advice: Advice) -> set[str]:
+    """Return the existing systems whose copy is refused. What replaces it does not run today."""
+    blueprint = blueprint_of(advice)
+    return {
+        name
+        for name, workload in blueprint.workloads.items()
+        if blueprint.clusters[workload.cluster].existing
+        if refused_wish(advice, advice.decision("second_copy", name))
+    }
 
 
 def refused_request_given_up(advice: Advice, decision: DecisionTaken) -> Option | None:

@@ -181,5 +181,5 @@ def accepted_decision(
 
 def _is_same_fault(part: Refused | Missed, cause: Refused | Missed) -> bool:
     if isinstance(part, Refused) and isinstance(cause, Refused):
-        return not set(part.names).isdisjoint(cause.names)
+        return bool({*part.names} & {*cause.names} and part.causes & cause.causes)
     return not {*map(problem_key, part.rows)}.isdisjoint(map(problem_key, cause.rows_to_cure))

@@ -18,6 +18,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.choices.refused_subjects import (
     Barred,
+    divided_by_cause,
     refused_options_by_subject,
     site_by_workload_refused_for_no_cluster,
 )
@@ -41,6 +42,7 @@ from knowledge.reasoning.explain.obstacles import obstacles_to_design
 from knowledge.search.candidate_changes import blamed_workload, is_shortage
 from knowledge.search.changes import places_in_design
 from knowledge.search.comparison.names import Who
+from knowledge.search.what_if.refusals import topic_of_obstacle
 
 _CLOSEST = "best-reachable"
 """The finding that says what is built in place of something refused."""
@@ -57,18 +59,15 @@ class _Stage(IntEnum):
     METHOD = 3
 
 
-def causes_of(advice: Advice, *, without: Set[Hashable] = frozenset()) -> list[Refused | Missed]:
-    """Return the causes in the order in which to fix them, apart from some problems."""
-    refused = {
-        (obstacle.subject, obstacle.name)
-        for obstacle in obstacles_to_design(advice)
-        if obstacle not in without
-    }
-    barred = {
-        who: options
-        for who, options in refused_options_by_subject(advice).items()
-        if who in refused
-    }
+def causes_of(
+    advice: Advice, *, without: Set[Hashable] = frozenset(), whole_refusals: bool = False
+) -> list[Refused | Missed]:
+    """Return the causes in the order in which to fix them, apart from some problems.
+
+    With ``whole_refusals`` all that is refused to one subject is one cause, as in earlier ids.
+    """
+    refusals = [*_open_refusals(advice, without, whole=whole_refusals)]
+    barred = {who: refusal for refusal, who in refusals if any(topic for topic, _ in refusal)}
     sites = site_by_workload_refused_for_no_cluster(advice)
     of_refusals: dict[Barred, list[Remedy]] = {}
     others: list[tuple[Row, ...]] = []
@@ -89,13 +88,26 @@ def causes_of(advice: Advice, *, without: Set[Hashable] = frozenset()) -> list[R
                 others.append(tuple(rows))
     causes: list[Refused | Missed] = [
         _refused_decision(refusal, names, of_refusals.get(refusal, []))
-        for refusal, names in group_by_key((what, name) for name, what in barred.items()).items()
+        for refusal, names in group_by_key(refusals).items()
     ]
     blueprint, places = assessment_of(advice).blueprint, places_in_design(advice.design)
     causes += (
         missed_decision(advice, remedies) for remedies in _remedies_by_cause(blueprint, others)
     )
     return sorted(causes, key=partial(_place_in_plan, blueprint, places))
+
+
+def _open_refusals(
+    advice: Advice, without: Set[Hashable], *, whole: bool
+) -> Iterator[tuple[Barred, Who]]:
+    left = group_by_key(
+        ((obstacle.subject, obstacle.name), (topic_of_obstacle(obstacle), obstacle.option))
+        for obstacle in obstacles_to_design(advice)
+        if obstacle not in without
+    )
+    for who, refusal in refused_options_by_subject(advice).items():
+        parts = [refusal] if whole else divided_by_cause(refusal)
+        yield from ((part, who) for part in parts if not part.isdisjoint(left.get(who, ())))
 
 
 def _remedies_by_cause(
@@ -255,7 +267,7 @@ def _refusal_causing_miss(row: Row, barred: Mapping[Who, Barred]) -> Barred | No
 def _refused_decision(
     refusal: Barred, subjects: Sequence[Who], remedies: Sequence[Remedy]
 ) -> Refused:
-    findings = frozenset({_CLOSEST, *(option for topic, option in refusal if not topic)})
+    findings = frozenset(_CLOSEST if topic else option for topic, option in refusal)
     names = [name for _, name in subjects]
     decision = Refused(
         names=tuple(names),

@@ -195,18 +195,30 @@ def _evidence_for(advice: Advice, fault: Refused | Missed) -> Evidence:
 
 
 def _as_of_today(evidence: Evidence, today: Advice) -> Evidence:
-    """Return today's rows if they miss the same for the same reason."""
-    rows = _missed_rows_by_fault(today)
-    keys = [_fault_key(row) for row in evidence.rows]
-    if not all(key in rows for key in keys):
+    """Return today's rows if they miss the same for the same reason, or by a smaller figure."""
+    found = [_rows_of_today(row, today) for row in evidence.rows]
+    if not all(found):
         return evidence
-    return Evidence(blueprint_of(today), [row for key in dict.fromkeys(keys) for row in rows[key]])
+    return Evidence(blueprint_of(today), [*dict.fromkeys(row for rows in found for row in rows)])
 
 
-def _missed_rows_by_fault(advice: Advice) -> dict[tuple[object, ...], list[Row]]:
+def _rows_of_today(row: Row, today: Advice) -> list[Row]:
+    *requirement, reason = _fault_key(row)
+    missed = _missed_rows_by_requirement(today).get((*requirement,), [])
+    # What other changes make of a miss would misstate how bad it is today.
+    return [other for other in missed if _fault_key(other)[-1] == reason] or [
+        other
+        for other in missed
+        if row.measure in TIMES and not is_shortage(other)
+        if 0 < time_beyond_target(other) < time_beyond_target(row)
+    ]
+
+
+def _missed_rows_by_requirement(advice: Advice) -> dict[tuple[object, ...], list[Row]]:
     missed = (row for row in assessment_of(advice).rows if not row.status.is_met)
     return advice.once(
-        "missed rows by fault", lambda: group_by_key((_fault_key(row), row) for row in missed)
+        "missed rows by requirement",
+        lambda: group_by_key((_fault_key(row)[:-1], row) for row in missed),
     )
 
 
@@ -220,7 +232,7 @@ def _is_lack_of_size(row: Row) -> bool:
 
 
 def _has_room_today(row: Row, today: Advice) -> bool:
-    return _is_lack_of_size(row) and _fault_key(row) not in _missed_rows_by_fault(today)
+    return _is_lack_of_size(row) and not _rows_of_today(row, today)
 
 
 def time_beyond_target(row: Row) -> float:
@@ -235,6 +247,7 @@ def _refusals(advice: Advice, refusal: Refused) -> Iterator[Refusal]:
     causes = first_refusal_cause_by_subject(advice, kind)
     grounds = {name: ground for (name, _), ground in causes.items()}
     pairs = [(grounds[name], name) for name in refusal.names if name in grounds]
+    pairs = pairs if "" in refusal.causes else []
     pairs += (
         (first_cause_of_obstacle(advice, obstacle), obstacle.name)
         for obstacle in obstacles_to_design(advice)

@@ -67,13 +67,14 @@ def decision_behind_id(
     """Return the decision on exactly the faults that an id stood for; None if they have changed."""
     if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
         return None
-    causes = causes_of(advice)
+    causes = causes_of(advice, whole_refusals=True)
     groups = [
         remedy.rows for cause in causes if isinstance(cause, Missed) for remedy in cause.remedies
     ]
     facts_by_row = {row: facts_of_missed_row(row) for rows in groups for row in rows}
     refusals = [cause for cause in causes if isinstance(cause, Refused)]
-    if unchanged := next((refusal for refusal in refusals if refusal.id == decision_id), None):
+    today = (cause for cause in causes_of(advice) if isinstance(cause, Refused))
+    if unchanged := next((cause for cause in (*today, *refusals) if cause.id == decision_id), None):
         return unchanged
     known_groups = [*_rows_of_likely_decisions(advice, listed, causes)]
 

@@ -19,6 +19,7 @@ from knowledge.briefing.decision_kinds import Choice
 from knowledge.briefing.load import gives_link_barely_enough_speed
 from knowledge.decisions import BACKUP_RESTORE, SITE_RECOVERY
 from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.backup import RESTORE_RATE
 from knowledge.estate.blueprint.model import (
     HYPER_V_REPLICA,
     AnswerKey,
@@ -27,8 +28,11 @@ from knowledge.estate.blueprint.model import (
     Role,
     Workload,
 )
+from knowledge.estate.capacity.backup_store import PORTS
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.machines import ROLE_WISH
+from knowledge.estate.planning.offsite import THROUGHPUT
+from knowledge.guidance import figure
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.comparison.protection import Loss, losses_to_tell, lost_protection, method_key
 from knowledge.search.cure_goal import firm_warnings
@@ -42,6 +46,7 @@ from knowledge.search.methods.designs import (
 _TWO_LAYERS, _GUEST_CLUSTER = "combined-clustering", "guest-cluster"
 _EVENT_OF_WISH = {"wishes.guest_layer": Event.HOST, "wishes.second_copy": Event.SITE}
 _METHOD_OF_SITE_ANSWER = {"offsite.azure": SITE_RECOVERY, "offsite.backup": BACKUP_RESTORE}
+_RESTORE_RATES = (RESTORE_RATE, THROUGHPUT)
 _EITHER = (Event.HOST, Event.SITE)
 _EVENTS_OF_METHOD_ANSWER = {
     "deployment": _EITHER,
@@ -85,6 +90,11 @@ class NetFix:
             if value is not None and point not in presumed and not self._selects_method(point)
             if is_recovery_target(point) or not self.joined_sites
         ]
+
+    @property
+    def sites_as_found(self) -> set[str]:
+        """The sites that no change has added. An added one is named only once it is applied."""
+        return self.old.sites.keys() & blueprint_of(self._found or self.before).sites.keys()
 
     @cached_property
     def joined_sites(self) -> tuple[str, ...]:
@@ -135,9 +145,9 @@ class NetFix:
     def targets(self) -> list[NewFigure]:
         """The recovery targets that are relaxed."""
         return [
-            figure
-            for figure in self.figures
-            if is_recovery_target(figure.point) and figure.now > figure.was
+            target
+            for target in self.figures
+            if is_recovery_target(target.point) and target.now > target.was
         ]
 
     @cached_property
@@ -243,6 +253,12 @@ class NetFix:
         """The sites on whose assumed daily change the fix rests."""
         rows = (row for remedy in self.fix.remedies for row in remedy.rows)
         return sorted({row.assumed_change_at for row in rows if row.assumed_change_at})
+
+    @property
+    def needs_timed_restore(self) -> bool:
+        """Whether the fix asks for a throughput at which disks and software set the limit."""
+        rates = (size.now for size in self.figures if size.point.question in _RESTORE_RATES)
+        return max(rates, default=0) > figure(PORTS, "fast_mb_s")
 
     @property
     def speeds_without_reserve(self) -> list[int]:

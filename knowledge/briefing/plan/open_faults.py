@@ -80,11 +80,12 @@ class OpenFaults:
         return cause
 
     def _take_refusal(self, refusal: Refused) -> None:
-        subjects = refusal.sites, refusal.workloads
+        sites, workloads = {*refusal.sites}, {*refusal.workloads}
         self._refusals = [
-            other_refusal
-            for other_refusal in self._refusals
-            if (other_refusal.sites, other_refusal.workloads) != subjects
+            other
+            for other in self._refusals
+            if not (sites >= {*other.sites} and workloads >= {*other.workloads})
+            or other.causes.isdisjoint(refusal.causes)
         ]
 
     def _take_rows(self, rows: Iterable[Row], *, or_as_raised: bool = False) -> tuple[Row, ...]:

@@ -273,7 +273,7 @@ class Cluster:
     site_hosts: int | None = None
     round_trip: str = ""
     unobserved: tuple[str, ...] = ()
-    """Which of ``witness`` and ``networks`` nobody has described, for a cluster in operation."""
+    """Which of ``platform``, ``witness`` and ``networks`` nobody has described, in operation."""
     runs_alone: bool = False
     """Whether a workload at its site has to keep running while the site is cut off."""
     hosts_free_for_moves: int = 1

@@ -136,6 +136,10 @@ def _settled_option(reader: Reader, topic: str) -> str:
 
 def _undescribed_cluster_parts(reader: Reader, clustered: bool) -> Iterator[str]:
     """Yield the parts of an existing cluster that nobody has described."""
+    storage = reader.answers.get(f"shared_storage.{reader.built_option('host_storage')}")
+    platform = [reader.answers["host_count"], *([storage] if clustered and storage else [])]
+    if any(answer.status != GIVEN for answer in platform):
+        yield "platform"
     if clustered and reader.answers["wishes.witness"].value != reader.built_option("witness"):
         yield "witness"
     if missing_network_answers(plan_host_ports(reader.advice, reader.name), reader.answers):

@@ -210,6 +210,13 @@ def _workload_names(workloads: Sequence[Workload]) -> tuple[str, ...]:
     return tuple(workload.name for workload in workloads)
 
 
+def is_witness_replaced(blueprint: Blueprint, cluster: Cluster) -> bool:
+    """Return whether another kind of witness is planned, or another place for its share."""
+    is_share = bool(cluster.witness and cluster.witness.kind == "file-share")
+    questions = ("wishes.witness", "witness.share") if is_share else ("wishes.witness",)
+    return any(AnswerKey("site", cluster.site, key) in blueprint.planned for key in questions)
+
+
 def _witness_parts_outside_hosts(
     blueprint: Blueprint, site: str, workloads: Sequence[Workload]
 ) -> Iterator[Part]:
@@ -225,10 +232,7 @@ def _witness_parts_outside_hosts(
     for cluster in clusters:
         if cluster.witness and cluster.witness.location is not Location.HOSTS:
             state = Ownership.NEW
-            stays = (
-                cluster.existing
-                and AnswerKey("site", site, "wishes.witness") not in blueprint.planned
-            )
+            stays = cluster.existing and not is_witness_replaced(blueprint, cluster)
             if stays and "storage" in blueprint.terms.for_site(site).owned:
                 state = Ownership.UNKNOWN if "witness" in cluster.unobserved else Ownership.OWNED
             yield replace(witness_part(cluster.witness, state), clusters=(cluster.name,))

@@ -20,7 +20,7 @@ from facts.design import Design, Entity
 from facts.planned.values import is_known_value
 from facts.question_bank import Value
 from knowledge.advice import Advice
-from knowledge.decisions import OFFSITE
+from knowledge.decisions import OFFSITE, RESTARTING
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.effects import Effect
 from knowledge.estate.assessment.failures.ways import Incident, Way
@@ -194,7 +194,13 @@ def _asks_for(entity: Entity, prefixes: tuple[str, ...]) -> bool:
 def _protection_losses_of_workload(
     before: Advice, after: Advice, was: Workload, now: Workload, event: Event
 ) -> Iterator[Loss]:
-    other_method = method_key(was, event) != method_key(now, event)
+    # A method in the guests comes on top of the host cluster, which still restarts the VMs.
+    is_added = (
+        event is Event.HOST
+        and chosen_method(was, event) == HOST_CLUSTER
+        and now.host_layer in RESTARTING
+    )
+    other_method = method_key(was, event) != method_key(now, event) and not is_added
     for incident in INCIDENTS[event]:
         old = incident_effects_by_workload(before, incident).get(was.name)
         new = incident_effects_by_workload(

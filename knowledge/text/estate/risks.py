@@ -8,10 +8,14 @@ from knowledge.advice import Advice, Noted
 from knowledge.estate.assessment.risks import is_finding_certain
 from knowledge.text.catalogue import phrase
 from knowledge.text.explanation import noted_name
+from knowledge.verdicts import FIRM
 
 
 def risk_title(advice: Advice, findings: Sequence[Noted], language: str) -> str:
-    """Return the name of a risk, marked as unconfirmed if none of its findings is certain."""
+    """Return the name of a risk, marked if it rests on an assumption or on an unknown answer."""
     name = noted_name(findings[0], language)
-    certain = any(is_finding_certain(advice, finding) for finding in findings)
-    return name if certain else phrase("rationale.risk.unconfirmed", language, what=name)
+    if any(is_finding_certain(advice, finding) for finding in findings):
+        return name
+    is_assumed = any(finding.status == FIRM for finding in findings)
+    key = "unconfirmed" if is_assumed else "not-ruled-out"
+    return phrase(f"rationale.risk.{key}", language, what=name)

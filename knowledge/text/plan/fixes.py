@@ -17,6 +17,7 @@ from knowledge.briefing.plan.net_fix import NetFix, NewFigure
 from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.blueprint.model import Event, Workload
 from knowledge.estate.planning.machines import ROLE_WISH
+from knowledge.estate.planning.offsite import AGE, LEAD_TIME, THROUGHPUT
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
 from knowledge.text.catalogue import (
@@ -47,6 +48,7 @@ from knowledge.text.sentences import (
 )
 
 _OF_CAPACITY = (*MEMORY_QUESTIONS, "volume_gb", "s2d.drives", "s2d.drive_gb", "replica_mbps")
+_OF_OFFSITE_BACKUP = (AGE, LEAD_TIME, THROUGHPUT)
 _PRODUCT = "product_release"
 _RELEASES = (_PRODUCT, "guest_system", "host_release")
 
@@ -134,11 +136,12 @@ class FixWriter:
             yield self._say("new-site")
         yield from self._size_sentences(sizes)
         yield from self._release_sentences()
-        yield from self._instructions(
-            change for change in self._other_answers() if not _is_requirement(change)
-        )
+        others = [change for change in self._other_answers() if not _is_requirement(change)]
+        of_backup = [change for change in others if change[0].question in _OF_OFFSITE_BACKUP]
+        yield from self._instructions(change for change in others if change not in of_backup)
         yield from dict.fromkeys(self._platform_sentences())
         yield from self._method_sentences()
+        yield from self._instructions(of_backup)
 
     def _prerequisites(self) -> Iterator[str]:
         joins = (cure.one_cluster for cure in self.net.fix.cures if cure.one_cluster)
@@ -151,6 +154,8 @@ class FixWriter:
             yield SourcedText(
                 self._say("measure-first", sites=join_names_with_and(sites, language))
             )
+        if net.needs_timed_restore:
+            yield SourcedText(self._say("timed-restore"))
         for mbps in net.speeds_without_reserve:
             yield SourcedText(phrase("planned.no-spare", language, mbps=f"{mbps:,}"))
         if sites := net.sites_to_upgrade_first:
@@ -350,7 +355,7 @@ class FixWriter:
         if event is not Event.SITE or not (copy and copy.is_on_another_cluster):
             return ""
         site = self.net.new.clusters[copy.target].site
-        return site if site in self.net.old.sites else ""
+        return site if site in self.net.sites_as_found else ""
 
 
 def _is_requirement(change: Change) -> bool:
