@@ -30,7 +30,8 @@ def test_the_faster_line_is_ordered_and_told_on_page_one(open_page, tmp_path, la
     widget(page, "cure-apply").get_by_role("button").click()
     confirm_offer(page)
     expect(widget(page, "status-met-if")).to_be_visible()
-    expect(page.get_by_role("tabpanel")).to_contain_text(values)
+    widget(page, "open-decisions").get_by_role("button").click()
+    expect(page.get_by_role("tabpanel")).to_contain_text("50 → 200 Mbps")
 
     tab(page, "order", language)
     expect(page.get_by_role("row").filter(has_text=values)).to_have_count(1)

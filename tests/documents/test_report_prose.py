@@ -252,9 +252,9 @@ def test_the_risks_of_a_cure_that_two_systems_share_are_told_once_for_both():
     (scenario,) = (one for one in scenarios() if one.name == name)
     text = report(dated_advice(scenario.design), "en")
     advised = (row for row in rows(text, "Option", "Consequence") if "Recommended" in row["Option"])
-    (row,) = (row for row in advised if "FROM OLD" in row["Option"])
+    (row,) = (row for row in advised if "FROM OLD" in row["Consequence"])
     assert (row["Option"] + row["Consequence"]).count("New risk") == 1
-    assert "TO OLD" in row["Option"]
+    assert "TO OLD" in row["Consequence"]
 
 
 @pytest.mark.parametrize("hosts", [2, 3, 4])

@@ -168,15 +168,16 @@ def options_of_plan_table(context: Context) -> Iterator[str]:
 
 
 def _without_what_page_one_tells(context: Context, text: DecisionText) -> DecisionText:
-    """Of a single change, page one has the words, and what it means to do nothing."""
-    changes = [option for option in text.choices if not option.choice.is_current]
-    if len(changes) != 1 or not text.is_advised(changes[0]):
-        return text
+    """Page one has the words of a recommended change, and what it means to do nothing."""
     rows = finding_rows(context.advice, context.language)
-    if any((row.numbered.id, row.change) == (text.numbered.id, changes[0].label) for row in rows):
-        label = context.text("plan.as-in-summary", number=text.numbered.number)
-        changes = [changes[0]._replace(label=label)]
-    return text._replace(choices=tuple(changes))
+    told = {row.change for row in rows if row.numbered.id == text.numbered.id}
+    label = context.text("plan.as-in-summary", number=text.numbered.number)
+    options = [
+        option._replace(label=label) if text.is_advised(option) and option.label in told else option
+        for option in text.choices
+    ]
+    changes = [option for option in options if not option.choice.is_current]
+    return text._replace(choices=tuple(changes if any(map(text.is_advised, changes)) else options))
 
 
 def _tables_before_ordering(context: Context, texts: Sequence[DecisionText]) -> Iterator[_Table]:

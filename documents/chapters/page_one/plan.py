@@ -11,7 +11,7 @@ from documents.chapters.page_one.titles import titled_table
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from documents.writing.outline import Section
-from knowledge.briefing.answers.findings import State
+from knowledge.briefing.answers.findings import State, misses_with_more_to_tell
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.search.findings_table import FindingsTable
 from knowledge.text.search.plan import PlanRow
@@ -87,8 +87,9 @@ def _details_and_alternatives(context: Context) -> Iterator[str]:
 
 
 def _has_misses(context: Context) -> bool:
-    rows = _table(context).rows
-    return any(row.finding.is_required and row.finding.state is not State.TAKEN for row in rows)
+    findings = (row.finding for row in _table(context).rows)
+    is_left = any(finding.is_required and finding.state is not State.TAKEN for finding in findings)
+    return is_left and bool(misses_with_more_to_tell(context.advice))
 
 
 def _has_details(context: Context) -> bool:

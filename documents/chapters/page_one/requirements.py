@@ -12,6 +12,7 @@ from documents.chapters.page_one.titles import titled_table
 from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import Tone, escape, status_cell
+from knowledge.briefing.answers.findings import misses_with_more_to_tell
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.decision_kinds import Conditional
@@ -110,8 +111,12 @@ def _target_now_and_after_cells(
 
 
 def missed_requirements_table(context: Context, *, with_heading: bool = True) -> Iterator[str]:
-    """Yield the table of the misses with their reasons, in the order of the briefing."""
-    missed = briefing_of(context.advice).misses
+    """Yield the table of the misses with their reasons, in the order of the briefing.
+
+    Without a heading it follows the findings and the refusals, and does not repeat them.
+    """
+    advice = context.advice
+    missed = briefing_of(advice).misses if with_heading else misses_with_more_to_tell(advice)
     if lines := [line for miss in missed for line in _table_rows_for_miss(context, miss)]:
         head = context.column_headings(
             "event", "whom", "required", "expected", "status", area="front_page"

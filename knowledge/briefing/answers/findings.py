@@ -30,7 +30,7 @@ from knowledge.briefing.choices.needed_steps import problems_covered, problems_o
 from knowledge.briefing.decision_kinds import CURED_TOPICS, Choice, Decision, Missed, Refused, Trade
 from knowledge.briefing.outcomes.misses import Miss
 from knowledge.briefing.plan.causes import causes_of, miss_showing
-from knowledge.briefing.plan.diagnosis import Problem, problem_of
+from knowledge.briefing.plan.diagnosis import Evidence, Problem, problem_of
 from knowledge.briefing.plan.improvements import (
     Improvement,
     improvement_between,
@@ -217,6 +217,24 @@ def changes_without_row(advice: Advice) -> list[PlannedChange]:
     """Return the planned changes that no row tells, such as those that the user has typed."""
     told = {key for finding in findings_of(advice) for key in finding.answers_set}
     return [change for key, change in blueprint_of(advice).planned.items() if key not in told]
+
+
+def misses_with_more_to_tell(advice: Advice) -> list[Miss]:
+    """Return the misses apart from refusals, and from failed checks whose reason a row has."""
+    told = {
+        row
+        for finding in findings_of(advice)
+        if finding.problem and not finding.numbered.decision.is_postponed
+        for symptom in finding.problem.symptoms
+        if isinstance(symptom, Evidence)
+        for row in symptom.rows
+    }
+    return [
+        miss
+        for miss in briefing_of(advice).misses
+        if not miss.is_refusal
+        if not (miss.is_explained_only_by_its_reason and told.issuperset(miss.rows))
+    ]
 
 
 def miss_of_first_finding(advice: Advice) -> Miss | None:

@@ -67,7 +67,8 @@ def _on_proposals_of(whole: Advice, design: Design) -> Advice:
         trial = trial_as_it_stands(replace(design, proposed=whole.design.proposed), whole)
         causes = causes_removed(trial, whole)
         is_only_a_size = len(causes) == 1 and design.workloads == stated_design(whole).workloads
-        is_short = any(map(is_shortage_of_site_or_link, causes))
+        # A second cause may stem from a host that we propose only without the change.
+        is_short = len(causes) > 1 or any(map(is_shortage_of_site_or_link, causes))
         if not (whole.design.proposed and is_short) or is_only_a_size:
             return trial
     return trial_with_proposals(design, whole)

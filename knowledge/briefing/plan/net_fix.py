@@ -158,7 +158,11 @@ class NetFix:
             for name, now in self.new.clusters.items()
             if (was := self.old.clusters.get(name))
             if was.clustered != now.clustered
-            or (was.storage.kind != now.storage.kind if now.clustered else was.hosts != now.hosts)
+            or (
+                was.storage.kind != now.storage.kind
+                if now.clustered
+                else (was.hosts or 0) < (now.hosts or 0)
+            )
         ]
 
     @cached_property
