@@ -136,6 +136,12 @@ def methods_meeting_requirement(advice: Advice, target: Row) -> list[MethodUse]:
     return _sorted_methods_meeting_target(uses, target)
 
 
+def can_wait_a_day(workload: Workload) -> bool:
+    """Tell whether both targets of a workload for a disaster allow a day or more."""
+    needs = (need for need in workload.requirements if need.event is Event.SITE)
+    return all(limit is None or limit >= DAY_S for need in needs for limit in (need.rto, need.rpo))
+
+
 def _first_offsite_backup(table: MethodTable, method: Method) -> MethodUse | None:
     """Return the restore from a new off-site backup, with figures, for a lone site that can wait.
 
@@ -150,13 +156,7 @@ def _first_offsite_backup(table: MethodTable, method: Method) -> MethodUse | Non
     stated, is_existing = answer_at(advice, point), blueprint.clusters[workload.cluster].existing
     if stated.value == "yes" or (is_stated_as_unavailable(stated) and not is_existing):
         return None
-    needs = [
-        need
-        for other in blueprint.workloads.values()
-        for need in other.requirements
-        if need.event is Event.SITE
-    ]
-    if any(limit is not None and limit < DAY_S for need in needs for limit in (need.rto, need.rpo)):
+    if not all(map(can_wait_a_day, blueprint.workloads.values())):
         return None
     trial = blueprint_of(table.row_after_changes(method, [(point, "yes")]).advice)
     figures = unstated_backup_figures_needed(trial, site, [*trial.workloads.values()])

@@ -215,6 +215,8 @@ brief.load-balancer: {en: "{n} load balancers", ja: "ロード バランサー{n
 brief.load-balancer.one: {en: "{n} load balancer", ja: "ロード バランサー{n}台"}
 brief.small-server: {en: "{n} small servers", ja: "小型サーバー{n}台"}
 brief.small-server.one: {en: "{n} small server", ja: "小型サーバー{n}台"}
+brief.witness: {en: "{n} quorum witnesses", ja: "クォーラム監視 {n} 式"}
+brief.witness.one: {en: "a quorum witness", ja: "クォーラム監視 1 式"}
 brief.witness-nas: {en: "{n} small NAS devices", ja: "小型 NAS {n}台"}
 brief.witness-nas.one: {en: "{n} small NAS", ja: "小型 NAS {n}台"}
 brief.usb-server: {en: "{n} USB device servers", ja: "USB デバイス サーバー{n}台"}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from documents.chapters import scope
 from documents.chapters.page_one.plan import sentences_with_footnotes
@@ -25,18 +25,13 @@ from knowledge.text.plan.releases import upgrade_caveats
 _MAX_NAMED_VMS = 2
 
 
-def planned_changes_section(
-    context: Context, planned: Sequence[PlannedChange], *, named_sites: Collection[str]
-) -> Iterator[str]:
-    """Yield a title and a list of some planned changes and of the added VMs, if there are any.
-
-    A site that an open change adds is not among the ``named_sites``.
-    """
+def planned_changes_section(context: Context, planned: Sequence[PlannedChange]) -> Iterator[str]:
+    """Yield a title and a list of some planned changes and of the added VMs, if there are any."""
     items = [
         _planned_change_bullet_text(context, changes)
         for changes in group_identical_changes(planned)
     ]
-    items += _tasks_on_existing_hosts(context, named_sites)
+    items += _tasks_on_existing_hosts(context)
     added = sum(system.added for system in briefing_of(context.advice).systems)
     additions = list(scope.added_vm_sentences(context))
     if added > _MAX_NAMED_VMS:
@@ -60,15 +55,14 @@ def _planned_change_bullet_text(context: Context, changes: Sequence[PlannedChang
     return context.join_sentences(texts)
 
 
-def _tasks_on_existing_hosts(context: Context, named_sites: Collection[str]) -> Iterator[str]:
+def _tasks_on_existing_hosts(context: Context) -> Iterator[str]:
     additions = additions_to_existing_hosts(context.blueprint)
     routes = group_by_key(
         ((target, _replication_method_text(context, name)), name)
         for name, target in additions.targets.items()
     )
     for (target, method), names in routes.items():
-        site = escape(target) if target in named_sites else context.text("methods.new-site")
-        values = {"target": site, "whom": context.display_names(names)}
+        values = {"target": escape(target), "whom": context.display_names(names)}
         if method:
             yield context.text("front_page.set-up.replication", method=method, **values)
         else:

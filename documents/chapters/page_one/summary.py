@@ -86,9 +86,7 @@ def _work_and_purchases(context: Context) -> Iterator[str]:
     has_changes, is_signed = after is not context.advice, decisions_as_signed(context) is not None
     is_with_changes = has_changes and not is_signed
     ordered = replace(context, advice=after) if is_with_changes else context
-    yield from planned_changes.planned_changes_section(
-        ordered, changes_without_row(context.advice), named_sites=context.sites
-    )
+    yield from planned_changes.planned_changes_section(ordered, changes_without_row(context.advice))
     if not (
         purchases := purchase.purchase_summary_paragraph(ordered, is_listed=not is_with_changes)
     ):

@@ -23,20 +23,22 @@ from knowledge.briefing.choices.joined_cures import (
 )
 from knowledge.briefing.choices.needed_steps import problems_of, problems_raised
 from knowledge.briefing.choices.outcomes import advice_after_untried_fix
+from knowledge.briefing.choices.unjudged_restores import (
+    can_all_wait,
+    fixes_by_proven_method,
+    systems_with_unjudged_restore,
+)
 from knowledge.briefing.choices.ways_out import (
     completed_way,
     untried_ways_out,
     works_as_it_is,
 )
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy, TriedFix
-from knowledge.estate.assessment.evaluate import assessment_of
-from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.candidate_capacity import changes_adding_too_many_hosts
 from knowledge.search.changes import Change, answer_at
 from knowledge.search.cure_trials import is_recovery_target
 from knowledge.search.cures import (
-    cure_by_proven_method,
     cures_copying_controllers,
     cures_for_row,
     rival_cures,
@@ -127,8 +129,7 @@ def _best_two_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice,
         if any(fix.is_concession and works_as_it_is(advice, decision, fix) for fix in fixes):
             starts = [start for start in starts if not start.is_concession]
         fixes += islice(working(_ways_out(advice, decision, starts[:_MAX_STARTS])), _MAX_WAYS)
-    if fixes and all(flaws_of(fix.trial.after).unproven for fix in fixes):
-        fixes += working(_proven_copies(advice, decision))
+    fixes = _without_unjudged_restores(advice, decision, fixes)
     if not any(fix.is_concession for fix in fixes):
         fixes += working(_ways_out(advice, decision, fewer_recovered_systems(advice, decision)))
     if not fixes:
@@ -142,6 +143,21 @@ def _best_two_fixes(advice: Advice, decision: Refused | Missed) -> tuple[Choice,
         if flaws_of(fix.trial.after).unproven <= unproven
     ]
     return best, *islice(_second_options(decision, best, complete), 1)
+
+
+def _without_unjudged_restores(
+    advice: Advice, decision: Refused | Missed, fixes: list[Choice]
+) -> list[Choice]:
+    unjudged = [systems_with_unjudged_restore(decision, fix) for fix in fixes]
+    if not (names := set[str]().union(*unjudged)):
+        return fixes
+    proven = _working(advice, decision, fixes_by_proven_method(advice, names))
+    if can_all_wait(advice, names):
+        return [*fixes, *proven]
+    others = [fix for fix, systems in zip(fixes, unjudged, strict=True) if not systems]
+    if all(fix.is_concession or fix.presumes for fix in others):
+        others += proven
+    return others or fixes
 
 
 def _second_options(
@@ -183,24 +199,6 @@ def _rival_fixes(advice: Advice, decision: Missed) -> Iterator[Choice]:
         fix = Choice("", remedies=(Remedy(tuple(chain.from_iterable(groups)), cure),))
         if works_as_it_is(advice, decision, fix):
             yield fix
-
-
-def _proven_copies(advice: Advice, decision: Refused | Missed) -> Iterator[Choice]:
-    """Yield another method for a refused copy whose stand-in cannot be judged, like a restore."""
-    if not (isinstance(decision, Refused) and dict(decision.obstacles).get("second_copy")):
-        return
-    unknown = [
-        row
-        for row in assessment_of(advice).rows
-        if row.workload in decision.workloads and row.event is Event.SITE
-        if not row.status.is_known
-    ]
-    last_of_each = {row.workload: row for row in unknown}.values()
-    remedies = (Remedy((row,), cure_by_proven_method(advice, row)) for row in last_of_each)
-    if found := tuple(
-        islice((remedy for remedy in remedies if remedy.cure), max_groups_searched(advice))
-    ):
-        yield Choice("", remedies=found)
 
 
 def _ways_out(

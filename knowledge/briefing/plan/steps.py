@@ -115,6 +115,14 @@ class StepSearch:
         for place, key in self._acceptances.record_id_by_place().items():
             self.found[place] = replace(self.found[place], record_id=key)
         budget = Budget(self.start)
+        for place, decision in enumerate(self.accepted):
+            if decision.fixes is None:  # it was looked up by its id, and no search has met it
+                state = decision.raised_in or self.start
+                search = StepSearch(state, known=self._known, budget=budget)
+                if found := search.searched(replace(decision, later_search=None), set()):
+                    self.accepted[place] = replace(decision, fixes=found.fixes, raised_in=state)
+                else:
+                    self.accepted[place] = replace(decision, is_postponed=True)
         for key, record in self._acceptances.held.items():
             state, cause, others = self._acceptances.cause_to_fix(
                 key, self.state, self._known.values()

@@ -5,12 +5,15 @@ from pathlib import Path
 import pytest
 
 from hyperv_ha_advisor import assess, choose, load, report
+from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.approval.approving import approved
 from knowledge.search.comparison.estate import order_list_for_signature
 from knowledge.search.comparison.signing import changes_since_signing
+from knowledge.text.search.plan import finding_rows
 
 RELEASED = Path(__file__).parent
 DATE = "2027-01-03"
+TWO_REFUSALS = "refused-bc03e507"
 
 
 @pytest.mark.parametrize("stem", ["sql-upgrade", "large-vm"])
@@ -27,6 +30,26 @@ def test_the_signed_order_stays_also_when_it_is_signed_again(stem):
 def test_page_one_says_why_so_many_hosts_were_signed():
     text = report(assess(load(RELEASED / "large-vm.signed.yaml")), "en")
     assert "Main gets 17 hosts where 3 would carry" in text
+
+
+def test_one_id_for_two_refusals_still_mends_or_accepts_both():
+    design = choose(load(RELEASED / "two-refusals.yaml"), TWO_REFUSALS, "cure")
+    assert not assess(design).assessment.blueprint.obstacles
+    for stem in ("fixed", "accepted"):
+        advice = assess(load(RELEASED / f"two-refusals.{stem}.yaml")).advice
+        (row,) = (row for row in finding_rows(advice, "en") if row.numbered.id == TWO_REFUSALS)
+        assert row.numbered.is_made
+        assert "Checkpoints are the only backup" in row.problem
+        assert "Back up the VMs of Office from the hosts." in row.change
+        refusals = [one for one in numbered_decisions(advice) if one.decision.topic == "refused"]
+        assert refusals == [row.numbered]
+
+
+def test_two_refusals_that_were_signed_as_one_stay_open_and_keep_the_order():
+    design = load(RELEASED / "two-refusals.open.signed.yaml")
+    result = assess(design)
+    assert dict(order_list_for_signature(result.advice)) == dict(design.signed[-1].ordered)
+    assert report(result, "en").count("| open, not approved |") == 2
 
 
 def test_the_option_of_eight_hosts_can_still_be_taken():

@@ -1,0 +1,58 @@
+"""Replaces a fix that ends in a restore which nobody can judge.
+
+The rules take an off-site backup wherever its figures are unknown, even for an RPO of 1 hour. No
+consultant would recommend that, so such a fix gives way to another method. For systems that can
+wait a day the restore is right, and a new backup then comes with the figures that it needs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+
+from knowledge.advice import Advice
+from knowledge.briefing.choices.joined_cures import max_groups_searched
+from knowledge.briefing.decision_kinds import Choice, Missed, Refused, Remedy
+from knowledge.decisions import BACKUP_RESTORE
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.assessment.model import Row
+from knowledge.estate.blueprint.model import Event
+from knowledge.estate.planning.build import blueprint_of
+from knowledge.search.candidate_methods import can_wait_a_day
+from knowledge.search.cures import cure_by_proven_method
+from knowledge.search.methods.designs import chosen_method
+
+
+def systems_with_unjudged_restore(decision: Refused | Missed, fix: Choice) -> set[str]:
+    """Return the systems that a fix leaves unjudged, if they are restored or could be."""
+    about_copy = isinstance(decision, Refused) and "second_copy" in dict(decision.obstacles)
+    names = {row.workload for row in decision.rows_to_cure if row.event is Event.SITE}
+    names.update(decision.workloads if about_copy else ())
+    workloads = blueprint_of(fix.trial.after).workloads
+    return {
+        row.workload
+        for row in assessment_of(fix.trial.after).rows
+        if row.workload in names and row.event is Event.SITE and not row.status.is_known
+        if chosen_method(workloads[row.workload], Event.SITE) == BACKUP_RESTORE
+        or can_wait_a_day(workloads[row.workload])
+    }
+
+
+def can_all_wait(advice: Advice, names: set[str]) -> bool:
+    """Tell whether a daily backup could meet the targets of some systems for a disaster."""
+    workloads = blueprint_of(advice).workloads
+    return all(can_wait_a_day(workloads[name]) for name in names)
+
+
+def fixes_by_proven_method(advice: Advice, names: set[str]) -> Iterator[Choice]:
+    """Yield the fix whose methods are known to meet the targets, if there is one."""
+    only = BACKUP_RESTORE if can_all_wait(advice, names) else ""
+    rows: dict[str, Row] = {
+        row.workload: row
+        for row in assessment_of(advice).rows
+        if row.workload in names and row.event is Event.SITE and not row.status.is_met
+    }
+    searched = islice(rows.values(), 1 if only else max_groups_searched(advice))
+    remedies = (Remedy((row,), cure_by_proven_method(advice, row, only)) for row in searched)
+    if found := tuple(remedy for remedy in remedies if remedy.cure):
+        yield Choice("", remedies=found)

@@ -1,0 +1,178 @@
+"""Page one says of an existing estate only what is true, and each cause has its own row."""
+
+import re
+
+import pytest
+
+from facts.design_file import parse
+from hyperv_ha_advisor import assess, choose, report
+from knowledge.briefing.answers.choosing import design_with_plan
+from knowledge.briefing.answers.findings import State
+from knowledge.estate.blueprint.parts import Ownership, PartKind
+from knowledge.text.search.plan import finding_rows
+from tests.support.jobs.findings import assert_findings_stay
+from tests.support.jobs.plans import reopened
+
+HOSTS = "standing: yes, host_release: 2022, host_cores: 24, host_installed_memory: 256"
+ON_ARRAY = f"{HOSTS}, host_count: 3, volume_gb: 20000, shared_storage: {{fc-san: yes}}"
+ON_POOL = (
+    f"{HOSTS}, host_count: 2, shared_storage: {{s2d: yes}}, s2d: {{drives: 6, drive_gb: 3840}}"
+)
+RECOVERY_SITE = (
+    f"{{name: Colo, role: dr, {HOSTS}, host_count: 1, volume_gb: 20000, local_controller: outside}}"
+)
+SIZE = "processors: 4, memory: 16, disk_gb: 300"
+APP = f"name: App, product: other, {SIZE}"
+
+
+def design_of(site, *workloads, other_site=""):
+    sites = ", ".join(filter(None, [f"{{name: Mill, {site}}}", other_site]))
+    systems = ", ".join(f"{{site: Mill, {workload}}}" for workload in workloads or [APP])
+    return parse(f"schema: 1\nas_of: 2027-01-03\nsites: [{sites}]\nworkloads: [{systems}]").design
+
+
+def page_one(result):
+    return re.split(r"\n## ", report(result, "en"))[1]
+
+
+def opening(result):
+    return next(line for line in page_one(result).splitlines() if line.startswith("**"))
+
+
+def applied(design):
+    draft = assess(design)
+    result = reopened(design_with_plan(draft.advice))
+    assert_findings_stay(draft.advice, result.advice)
+    return result
+
+
+def test_of_two_refusals_at_one_site_one_can_be_mended_and_the_other_accepted():
+    faults = "witness: {azure: yes}, wishes: {witness: nothing}, machine_backup: checkpoints"
+    design = design_of(f"{ON_POOL}, {faults}")
+    witness, backup = finding_rows(assess(design).advice, "en")
+    assert (witness.change, backup.change) == (
+        "Use a cloud witness at Mill.",
+        "Back up the VMs of Mill from the hosts.",
+    )
+    result = applied(choose(design, backup.numbered.id, "accept"))
+    states = [row.finding.state for row in finding_rows(result.advice, "en")]
+    assert states == [State.TAKEN, State.ACCEPTED]
+    assert result.advice.design.site("Mill").answers["machine_backup"] == "checkpoints"
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("backup", ["", ", offsite: {backup: no}"])
+def test_a_lone_site_that_can_wait_gets_an_offsite_backup(backup):
+    workload = f"{APP}, survive: {{site: yes}}, disaster: {{outage: 7 d, loss: 2 d}}"
+    result = applied(design_of(f"{ON_ARRAY}, local_controller: outside{backup}", workload))
+    blueprint = result.assessment.blueprint
+    assert result.assessment.status.is_met
+    assert blueprint.workloads["App"].offsite.is_backup
+    assert [*blueprint.sites] == ["Mill"]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("targets", ["outage: 7 d, loss: 1 h", "outage: 8 h, loss: 2 d"])
+def test_no_restore_is_recommended_for_a_target_of_hours(targets):
+    workload = f"{APP}, survive: {{site: yes}}, disaster: {{{targets}}}"
+    result = applied(design_of(f"{ON_ARRAY}, local_controller: outside", workload))
+    app = result.assessment.blueprint.workloads["App"]
+    assert app.copy or app.offsite.is_in_azure
+
+
+@pytest.mark.sweep
+def test_no_offsite_backup_is_recommended_to_a_new_site_that_has_ruled_it_out():
+    workload = f"{APP}, survive: {{site: yes}}, disaster: {{outage: 7 d, loss: 2 d}}"
+    result = applied(design_of("host_release: 2025, offsite: {backup: no}", workload))
+    assert result.advice.design.site("Mill").answers["offsite.backup"] == "no"
+
+
+@pytest.mark.sweep
+def test_exchange_gets_a_dag_member_rather_than_a_restore_that_cannot_be_judged():
+    mail = (
+        f"name: Mail, product: exchange, {SIZE}, survive: {{site: yes}}, "
+        "second_copy: {site: Colo}, disaster: {outage: 8 h, loss: 1 h}, "
+        "wishes: {second_copy: hyper-v-replica}"
+    )
+    site = f"{ON_ARRAY}, local_controller: outside, offsite: {{backup: yes}}"
+    result = applied(design_of(site, mail, other_site=RECOVERY_SITE))
+    assert result.assessment.blueprint.workloads["Mail"].copy.kind == "application"
+    assert "no longer be protected" not in page_one(result)  # the host cluster stays
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("disk_gb", "needs_proof"), [(3000, False), (14000, True)])
+def test_a_restore_beyond_1000_mb_a_second_has_to_be_proved(disk_gb, needs_proof):
+    files = (
+        f"name: Files, product: file-server, processors: 4, memory: 16, disk_gb: {disk_gb}, "
+        "survive: {corruption: yes}, restore: {outage: 4 h}"
+    )
+    result = applied(design_of("host_release: 2025, backup: {restore_mb_s: 100}", files))
+    (row,) = (row for row in finding_rows(result.advice, "en") if "throughput" in row.change)
+    assert ("timed restore" in row.change) == needs_proof
+
+
+@pytest.mark.sweep
+def test_a_witness_share_that_has_to_move_is_not_called_existing():
+    site = f"{ON_POOL}, witness: {{share: same-cluster}}, wishes: {{witness: file-share}}"
+    result = applied(design_of(site))
+    (witness,) = (
+        part for part in result.assessment.blueprint.parts["Mill"] if part.kind is PartKind.WITNESS
+    )
+    assert witness.state is Ownership.NEW
+    (row,) = re.findall(r"^\| Quorum witness \|.*", report(result, "en"), re.MULTILINE)
+    assert "existing" not in row
+
+
+@pytest.mark.sweep
+def test_the_opening_counts_replicated_vms_as_the_order_does():
+    controller = f"name: AD, product: ad-domain-controller, {SIZE}"
+    app = f"{APP}, survive: {{site: yes}}, wishes: {{second_copy: azure-site-recovery}}"
+    text = page_one(assess(design_of("host_release: 2025, offsite: {azure: yes}", controller, app)))
+    (told,) = re.findall(r"Site Recovery replicates (\d+) VM", text)
+    assert re.findall(r"Site Recovery for (\d+) VM", text) == [told]
+
+
+@pytest.mark.sweep
+def test_the_opening_does_not_say_that_the_stand_in_for_a_refused_copy_runs():
+    files = (
+        f"name: Files, product: file-server, {SIZE}, survive: {{site: yes}}, "
+        "second_copy: {site: Colo, data: iscsi}, wishes: {second_copy: hyper-v-replica}"
+    )
+    text = opening(assess(design_of(ON_ARRAY, files, other_site=RECOVERY_SITE)))
+    assert "Further servers run" not in text
+    assert "Replication to Colo covers" not in text
+
+
+@pytest.mark.sweep
+def test_a_row_stays_when_its_fix_spares_a_proposed_host():
+    files = f"name: Files, product: file-server, {SIZE}, disaster: {{loss: 1 min, outage: 4 h}}"
+    result = applied(design_of("role: dr, host_release: 2025", files))
+    assert result.assessment.status.is_met
+
+
+def test_an_existing_cloud_witness_shows_that_azure_is_reachable():
+    cloud = f"{ON_POOL}, wishes: {{witness: cloud}}"
+    assert not assess(design_of(cloud)).assessment.blueprint.obstacles
+    for site in (f"{cloud}, witness: {{azure: no}}", cloud.replace("standing: yes, ", "")):
+        assert assess(design_of(site)).assessment.blueprint.obstacles
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("site", "is_assumed"),
+    [
+        (ON_ARRAY, False),
+        (ON_ARRAY.replace("host_count: 3, ", ""), True),
+        (ON_ARRAY.replace("fc-san: yes", "fc-san: unknown, iscsi: unknown"), True),
+    ],
+)
+def test_hosts_or_storage_that_nobody_has_described_are_called_assumed(site, is_assumed):
+    text = opening(assess(design_of(site)))
+    assert ("so we assume" in text, "assesses the existing" in text) == (is_assumed, not is_assumed)
+
+
+@pytest.mark.sweep
+def test_an_unknown_backup_is_not_assumed_to_be_none():
+    text = report(assess(design_of(f"{ON_ARRAY}, machine_backup: unknown")), "en")
+    assert re.findall(r"No backup is planned( \(\w+)?", text) == [" (possible"]
