@@ -13,9 +13,14 @@ from knowledge.advice import Advice
 from knowledge.decisions import BACKUP_RESTORE
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Measure, Row, Status
-from knowledge.estate.blueprint.backup import DAY_S, OFFSITE_BACKUP
+from knowledge.estate.blueprint.backup import OFFSITE_BACKUP
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Workload
+from knowledge.estate.capacity.offsite_restores import (
+    OFFSITE_PROPOSAL,
+    seconds_allowed_for_replacement_hosts,
+)
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.estate.planning.offsite import HOUR_S
 from knowledge.guidance import figure
 from knowledge.search.candidate_changes import blamed_workload, is_shortage
 from knowledge.search.changes import Change, Point, answer_at, changes_at_site, design_with_changes
@@ -136,10 +141,15 @@ def methods_meeting_requirement(advice: Advice, target: Row) -> list[MethodUse]:
     return _sorted_methods_meeting_target(uses, target)
 
 
-def can_wait_a_day(workload: Workload) -> bool:
-    """Tell whether both targets of a workload for a disaster allow a day or more."""
-    needs = (need for need in workload.requirements if need.event is Event.SITE)
-    return all(limit is None or limit >= DAY_S for need in needs for limit in (need.rto, need.rpo))
+def can_wait_for_restore(workload: Workload) -> bool:
+    """Tell whether the targets for a disaster are loose enough for us to propose a restore."""
+    least_rpo = figure(OFFSITE_PROPOSAL, "least_loss_hours") * HOUR_S
+    return all(
+        (need.rto is None or seconds_allowed_for_replacement_hosts(need.rto))
+        and (need.rpo is None or need.rpo >= least_rpo)
+        for need in workload.requirements
+        if need.event is Event.SITE
+    )
 
 
 def _first_offsite_backup(table: MethodTable, method: Method) -> MethodUse | None:
@@ -156,7 +166,7 @@ def _first_offsite_backup(table: MethodTable, method: Method) -> MethodUse | Non
     stated, is_existing = answer_at(advice, point), blueprint.clusters[workload.cluster].existing
     if stated.value == "yes" or (is_stated_as_unavailable(stated) and not is_existing):
         return None
-    if not all(map(can_wait_a_day, blueprint.workloads.values())):
+    if not all(map(can_wait_for_restore, blueprint.workloads.values())):
         return None
     trial = blueprint_of(table.row_after_changes(method, [(point, "yes")]).advice)
     figures = unstated_backup_figures_needed(trial, site, [*trial.workloads.values()])

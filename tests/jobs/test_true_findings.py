@@ -117,7 +117,9 @@ def test_a_witness_share_that_has_to_move_is_not_called_existing():
     site = f"{ON_POOL}, witness: {{share: same-cluster}}, wishes: {{witness: file-share}}"
     result = applied(design_of(site))
     (witness,) = (
-        part for part in result.assessment.blueprint.parts["Mill"] if part.kind is PartKind.WITNESS
+        part
+        for part in result.assessment.blueprint.parts_used_by_site("Mill")
+        if part.kind is PartKind.WITNESS
     )
     assert witness.state is Ownership.NEW
     (row,) = re.findall(r"^\| Quorum witness \|.*", report(result, "en"), re.MULTILINE)

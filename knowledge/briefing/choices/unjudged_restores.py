@@ -2,7 +2,7 @@
 
 The rules take an off-site backup wherever its figures are unknown, even for an RPO of 1 hour. No
 consultant would recommend that, so such a fix gives way to another method. For systems that can
-wait a day the restore is right, and a new backup then comes with the figures that it needs.
+wait for days the restore is right, and a new backup then comes with the figures that it needs.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.candidate_methods import can_wait_a_day
+from knowledge.search.candidate_methods import can_wait_for_restore
 from knowledge.search.cures import cure_by_proven_method
 from knowledge.search.methods.designs import chosen_method
 
@@ -34,14 +34,14 @@ def systems_with_unjudged_restore(decision: Refused | Missed, fix: Choice) -> se
         for row in assessment_of(fix.trial.after).rows
         if row.workload in names and row.event is Event.SITE and not row.status.is_known
         if chosen_method(workloads[row.workload], Event.SITE) == BACKUP_RESTORE
-        or can_wait_a_day(workloads[row.workload])
+        or can_wait_for_restore(workloads[row.workload])
     }
 
 
 def can_all_wait(advice: Advice, names: set[str]) -> bool:
-    """Tell whether a daily backup could meet the targets of some systems for a disaster."""
+    """Tell whether an off-site backup could meet the targets of some systems for a disaster."""
     workloads = blueprint_of(advice).workloads
-    return all(can_wait_a_day(workloads[name]) for name in names)
+    return all(can_wait_for_restore(workloads[name]) for name in names)
 
 
 def fixes_by_proven_method(advice: Advice, names: set[str]) -> Iterator[Choice]:
