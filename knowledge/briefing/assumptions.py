@@ -295,6 +295,8 @@ def _deployment_assumptions(advice: Advice) -> Iterator[_Found]:
         answer = resolved_answers_of(advice).workloads[name]["deployment"]
         if answer.status != ASSUMED or advice.is_proposed("workload", name, "deployment"):
             continue
+        if workload.guest_layer == "application":  # several domain controllers replicate anyway
+            continue
         if len(answer.question.choices({"product": workload.product})) > 1:
             yield Affects.METHODS, Default("deployment", answer.value), "workload", name
 

@@ -242,8 +242,7 @@ note.sent-on: {en: "Extended replica", ja: "拡張レプリカの保管先"}
 note.overleaf: {en: "More on other pages", ja: "続きは別ページ"}
 note.open: {en: "Choices still open", ja: "構成は未確定"}
 note.condition.planned: {en: "Planned change", ja: "変更予定"}
-note.changes: {en: "{count} planned changes", ja: "変更予定 {count} 件"}
-note.changes.one: {en: "1 planned change", ja: "変更予定 1 件"}
+note.changes: {en: "Changes are planned", ja: "変更予定あり"}
 note.signed-upgrade: {en: "Approved upgrade", ja: "承認済みの増速"}
 note.link-speed: {en: "WAN link {before} → {number} Mbps", ja: "回線 {before} → {number} Mbps"}
 note.link-speed.new: {en: "WAN link → {number} Mbps", ja: "回線 → {number} Mbps"}

@@ -6,9 +6,8 @@ from collections.abc import Iterator
 from itertools import islice
 
 from knowledge.advice import Advice
-from knowledge.briefing.answers.findings import changes_without_row
+from knowledge.briefing.answers.findings import changes_without_row, objections_told_by_rows
 from knowledge.briefing.answers.opening import (
-    advice_after_all_changes,
     decisions_on_built_guest_clusters,
     opposed_guest_cluster_decisions,
 )
@@ -23,7 +22,6 @@ from knowledge.briefing.plan.planning import plan_with_accepted_misses
 from knowledge.briefing.plan.result import (
     conditions_besides_plan,
     leaves_only_accepted_misses,
-    objections_removed_by_plan,
 )
 from knowledge.briefing.standing import Standing
 from knowledge.estate.blueprint.model import HYPER_V_REPLICA, Blueprint
@@ -88,7 +86,7 @@ def _sentences_without_misses(advice: Advice, language: str) -> list[SourcedText
     """Return the opening of page one, without the objections that a row of the table tells."""
     briefing = briefing_of(advice)
     headline, remarks = opening_result(advice, language)
-    in_rows = objections_removed_by_plan(advice, advice_after_all_changes(advice))
+    in_rows = objections_told_by_rows(advice)
     _, on_wishes = status_and_wish_sentences(briefing, language, without=in_rows)
     in_wishes = _layered_on_request(briefing.blueprint)
     layered = [name for name in _layered_against_advice(advice) if name not in in_wishes]

@@ -72,8 +72,8 @@ def test_each_site_names_its_own_planned_changes() -> None:
     assessment = two_sites(
         main="standing: yes, host_installed_memory: 64, planned: {host_installed_memory: 128}"
     )
-    notes = [note for note in drawn(assessment, "note") if "planned change" in note.lower()]
-    assert notes == ["1 planned change"]
+    notes = [note for note in drawn(assessment, "note") if "planned" in note]
+    assert notes == ["Changes are planned"]
     assert drawn(assessment, "line") == ["100 Mbps"]
 
 
@@ -82,8 +82,8 @@ def test_a_raised_link_keeps_its_speeds_among_other_changes() -> None:
         "replica_mbps: 100, planned: {replica_mbps: 200}",
         "standing: yes, host_installed_memory: 64, planned: {host_installed_memory: 128}",
     )
-    assert "2 planned changes: WAN link 100 → 200 Mbps etc." in drawn(assessment, "note")
-    assert "変更予定 2 件: 回線 100 → 200 Mbps など" in drawn(assessment, "note", "ja")
+    assert "Changes are planned: WAN link 100 → 200 Mbps etc." in drawn(assessment, "note")
+    assert "変更予定あり: 回線 100 → 200 Mbps など" in drawn(assessment, "note", "ja")
 
 
 def test_a_witness_and_its_device_are_one_place() -> None:

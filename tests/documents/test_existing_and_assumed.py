@@ -70,7 +70,7 @@ def test_nothing_is_added_where_all_is_new_or_all_exists(state, verb):
 def test_a_refusal_is_one_bold_sentence_with_its_fix_and_without_its_reason():
     text = opening(advised(f"product: exchange, product_release: 2019, {REPLICA}"))
     assert re.match(r"\*\*[^.]+: Books cannot use Hyper-V Replica\.\*\*", text)
-    assert "With change 1" in text
+    assert "With changes 1 and 2" in text  # support for its release has ended too
     assert "Microsoft" not in text
 
 

@@ -67,11 +67,13 @@ def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
         + "  - {name: DB, site: S, product: sql-server, guest_system: 2012, memory: 8}\n"
         + "  - {name: BIG, site: S, product: other, instances: 3, memory: 32}\n"
     )
-    cells = [row["Expected"] for row in misses(report(advice, "en"))]
+    text = report(advice, "en")
+    cells = [row["Expected"] for row in misses(text)]
     own = [cell for cell in cells if "is not specified" in cell or "Not enough memory" in cell]
     assert len(own) >= 2
     assert [cell for cell in own if "[" in cell] == []
-    assert any("Support for the guest OS has ended [" in cell for cell in cells)
+    problems = [row["Problem"] for row in rows(text, "No.", "Problem")]
+    assert any("Support" in cell and "on DB [" in cell for cell in problems)
 
 
 def test_the_end_of_support_of_a_guest_cites_the_lifecycle_of_its_release():

@@ -178,3 +178,26 @@ def test_hosts_or_storage_that_nobody_has_described_are_called_assumed(site, is_
 def test_an_unknown_backup_is_not_assumed_to_be_none():
     text = report(assess(design_of(f"{ON_ARRAY}, machine_backup: unknown")), "en")
     assert re.findall(r"No backup is planned( \(\w+)?", text) == [" (possible"]
+
+
+@pytest.mark.sweep
+def test_an_accepted_single_path_is_told_by_its_row_and_not_by_the_opening():
+    paths = "iscsi: yes}, networks: {iscsi-host: {redundancy: single-nic}"
+    design = design_of(ON_ARRAY.replace("fc-san: yes", paths))
+    (row,) = finding_rows(assess(design).advice, "en")
+    result = assess(choose(design, row.numbered.id, row.numbered.decision.current))
+    assert "advise against" not in opening(result)
+    (risk,) = re.findall(
+        r"^\| A configuration with a drawback.*", report(result, "en"), re.MULTILINE
+    )
+    assert risk.endswith("| Accepted (decision 1). |")
+
+
+@pytest.mark.sweep
+def test_two_domain_controllers_are_not_assumed_to_do_without_replication():
+    controllers = f"name: AD, product: ad-domain-controller, instances: 2, {SIZE}"
+    files = f"name: Files, product: file-server, {SIZE}"
+    text = report(assess(design_of(ON_ARRAY, controllers, files)), "en")
+    assert re.findall(r"own clustering or replication is not in use. \| (.*?) \|", text) == [
+        "Files"
+    ]

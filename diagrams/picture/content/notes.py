@@ -281,7 +281,7 @@ class Notes:
             return self._site_wide_note(standing, f"note.condition.{condition.proviso}", links)
         return Note(
             standing,
-            self._words.singular_or_plural_text("note.changes", len(changes)),
+            self._words.text("note.changes"),
             self._words.label_for_wording_key("names.example" if links else "names", links),
             is_of_site=True,
         )

@@ -19,7 +19,7 @@ from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, prose
 from facts.kinds.copy_kinds import Keeps, copy_kind_ids_that_keep
 from facts.question_bank import UNKNOWN
-from knowledge.briefing.answers.findings import changes_without_row
+from knowledge.briefing.answers.findings import changes_without_row, objections_told_by_rows
 from knowledge.briefing.answers.opening import (
     advice_after_all_changes,
     decisions_on_built_guest_clusters,
@@ -30,7 +30,6 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.choices.locality import sites_with_other_platform
 from knowledge.briefing.emphasis.requests import workloads_with_stand_in_copy
 from knowledge.briefing.plan.planning import plan_with_accepted_misses
-from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.blueprint.model import CONTROLLER, Cluster, Role
 from knowledge.reasoning.explain.unfollowed import Unfollowed
@@ -108,7 +107,7 @@ def _opening_paragraph(context: Context) -> str:
         for numbered in layered
         for name in numbered.decision.workloads
     ]
-    in_decisions += objections_removed_by_plan(advice, advice_after_all_changes(advice))
+    in_decisions += objections_told_by_rows(advice)
     _, wishes = status_and_wish_sentences(briefing_of(advice), language, without=in_decisions)
     names = [name for numbered in opposed for name in numbered.decision.workloads]
     texts = [

@@ -44,9 +44,11 @@ from knowledge.briefing.plan.leaving_out import (
 )
 from knowledge.briefing.plan.model import Plan
 from knowledge.briefing.plan.planning import plan_of, plan_with_accepted_misses
+from knowledge.briefing.plan.result import objections_removed_by_plan
 from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.estate.blueprint.planned_change import PlannedChange
 from knowledge.estate.planning.build import blueprint_of
+from knowledge.reasoning.explain.unfollowed import Unfollowed
 from knowledge.search.changes import Point
 from knowledge.search.lasting_results import cached_until_accepting
 from knowledge.search.proposals.variants import draft_of
@@ -217,6 +219,28 @@ def changes_without_row(advice: Advice) -> list[PlannedChange]:
     """Return the planned changes that no row tells, such as those that the user has typed."""
     told = {key for finding in findings_of(advice) for key in finding.answers_set}
     return [change for key, change in blueprint_of(advice).planned.items() if key not in told]
+
+
+def decisions_by_objection(advice: Advice) -> dict[Unfollowed, NumberedDecision]:
+    """Return each discouraged option of today that a row tells, whether it is open or accepted."""
+    told = {}
+    for finding in findings_of(advice):
+        change = finding.improvement.choice if finding.improvement else finding.change
+        if change and finding.state is not State.TAKEN:
+            wishes = objections_removed_by_plan(advice, change.trial.after)
+            earlier = blueprint_of(change.trial.before).discouraged_wishes
+            told |= {
+                wish: finding.numbered
+                for wish in wishes
+                if (wish.name, wish.decision, wish.option) in earlier
+            }
+    return told
+
+
+def objections_told_by_rows(advice: Advice) -> list[Unfollowed]:
+    """Return the discouraged options that the opening need not repeat."""
+    removed = objections_removed_by_plan(advice, advice_after_all_changes(advice))
+    return [*removed, *decisions_by_objection(advice)]
 
 
 def misses_with_more_to_tell(advice: Advice) -> list[Miss]:

@@ -10,17 +10,21 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from knowledge.advice import Advice
+from knowledge.briefing.answers.findings import decisions_by_objection
 from knowledge.briefing.answers.replies import NumberedDecision, numbered_decisions
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.local_backups import LocalBackups
 from knowledge.briefing.failures.remaining_risks import RemainingRisk, remaining_risks
 from knowledge.briefing.failures.single_points import SinglePoint
 from knowledge.estate.assessment.risks import Risk
+from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.inference.drawbacks import WISH_DISCOURAGED
 from knowledge.search.trials import MISSED
 from knowledge.tables.warnings import Consequence, warning_entries_by_finding
 
 _ALWAYS_NAMED = ("combined-clustering", "overridden")
 _NAMED_IF_FIRM = ("oracle-licences-across-hosts", "single-file-server")
+
 NO_SPARE_HOST = "no-host-to-spare"
 ENDING_SUPPORT = (
     "new-hosts-near-end-of-support",
@@ -45,6 +49,8 @@ class SiteNeeded:
 
 def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecision]:
     """Return the decisions that settle a risk."""
+    if isinstance(risk.cause, Risk) and risk.kind == WISH_DISCOURAGED:
+        return _decisions_on_discouraged_options(advice, risk.cause)
     found = [
         numbered
         for numbered in numbered_decisions(advice)
@@ -58,6 +64,17 @@ def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecis
     return (
         found if sites <= {site for numbered in found for site in numbered.decision.sites} else []
     )
+
+
+def _decisions_on_discouraged_options(advice: Advice, risk: Risk) -> list[NumberedDecision]:
+    """Return the rows that tell the options; none if one of them has no row."""
+    topics = {decision.id: decision.topic for decision in advice.decisions}
+    rows = decisions_by_objection(advice)
+    found = [
+        rows.get(Unfollowed(noted.name, topics[noted.decision], noted.option))
+        for noted in risk.findings
+    ]
+    return [*{row.id: row for row in found if row}.values()] if all(found) else []
 
 
 def risks_for_page_one(advice: Advice) -> list[RemainingRisk]:
