@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
-from enum import StrEnum
 
 from facts.answers import ASSUMED
-from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, Value, by_id
+from facts.question_bank import NO_LIMIT, NOT_STATED, UNKNOWN, by_id
 from facts.sections.prices import Kind
 from facts.tiers import LIMITS
 from knowledge.advice import Advice, DecisionTaken, Fact
+from knowledge.briefing.assumption_kinds import (
+    Affects,
+    Assumption,
+    Default,
+    GuessedProduct,
+    Premise,
+    Statement,
+    TypicalSizes,
+)
 from knowledge.briefing.emphasis.audience import must_customer_confirm_default
 from knowledge.briefing.subjects import premises
-from knowledge.briefing.subjects.free_ports import FreePorts, free_ports_needed_by_site
+from knowledge.briefing.subjects.free_ports import free_ports_needed_by_site
 from knowledge.briefing.subjects.separation import vms_kept_apart
 from knowledge.decisions import WISHES, decisions_for_subject_kind
 from knowledge.estate.assessment.checks.assumed_changes import links_with_assumed_load
@@ -22,7 +29,7 @@ from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.model import Status
 from knowledge.estate.blueprint.choices import built_choice_for_decision
 from knowledge.estate.blueprint.machine_set import MachineSet, machine_set_from_vms
-from knowledge.estate.blueprint.model import Blueprint, Event
+from knowledge.estate.blueprint.model import CONTROLLER, Blueprint, Event
 from knowledge.estate.blueprint.parts import Duty, PartKind
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.iscsi_disks import sites_assuming_no_guest_iscsi
@@ -30,86 +37,6 @@ from knowledge.estate.planning.stated.workload_facts import ATTACHED_STORAGE
 from knowledge.reasoning.critical_defaults import defaults_that_prevent_objections
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.reasoning.unstated_disks import DISKS, GUESTS_USE_ISCSI
-
-
-class Affects(StrEnum):
-    """The part of the design that changes if an assumption is wrong, in the order shown."""
-
-    METHODS = "methods"
-    COPIES = "copies"
-    ISOLATION = "isolation"
-    BACKUP = "backup"
-    SIZES = "sizes"
-    LICENCES = "licences"
-    HOSTS = "hosts"
-    STORAGE = "storage"
-    WITNESS = "witness"
-    MIGRATION = "migration"
-    MONITORING = "monitoring"
-
-
-class Premise(StrEnum):
-    """An assumption that is not the default of a question."""
-
-    SELF_CONTAINED = "self-contained"
-    DAILY_CHANGE = "daily-change"
-    GUEST_CLUSTER = "guest-cluster"
-    SQL_DEVELOPER = "sql-developer"
-    SQL_STANDARD = "sql-standard"
-    LOOKALIKES = "lookalikes"
-    ONE_DOMAIN = "one-domain"
-    WITNESS_PATH = "witness-path"
-    EXISTING_ASSURANCE = "existing-assurance"
-    UPS = "ups"
-    STRETCHED_SUBNETS = "stretched-subnets"
-    NLB = "nlb"
-    SESSIONS_END = "sessions-end"
-    OUTSIDE_BALANCER = "outside-balancer"
-    OUTSIDE_BROKER = "outside-broker"
-
-
-@dataclass(frozen=True, slots=True)
-class Default:
-    """The answer that was assumed for a question; ``product`` is set if the answer is a release."""
-
-    question: str
-    value: Value
-    product: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class GuessedProduct:
-    """A product that is only guessed from inventory entries, with the number of its VMs."""
-
-    product: str
-    machines: int
-
-
-@dataclass(frozen=True, slots=True)
-class TypicalSizes:
-    """The questions on the size of a VM that still have the starting values of its role."""
-
-    questions: tuple[str, ...]
-
-
-Statement = Default | Premise | GuessedProduct | TypicalSizes | FreePorts
-
-
-@dataclass(frozen=True, slots=True)
-class Assumption:
-    """One assumed statement about some sites, links or workloads, or about the design."""
-
-    affects: Affects
-    statement: Statement
-    entity: str
-    names: tuple[str, ...]
-    is_general: bool
-    """Whether the assumption is about every site, link or workload, so that none is named."""
-    is_for_customer: bool
-    """Whether the customer can answer and the design would change; if not, it is a detail."""
-    part: MachineSet | None = None
-    """The VMs concerned, if the assumption is about only some VMs of its workloads."""
-
 
 _Found = tuple[Affects, Statement, str, str]
 """What an assumption affects, its statement, and the kind and name of its subject."""
@@ -157,6 +84,7 @@ _PRINTED = (
     "product_release",
 )
 """Answers that a document prints like facts. The customer confirms them even if we propose them."""
+_SHARED_STORAGE = [key for key in by_id("site") if key.startswith("shared_storage.")]
 _KEEPS_NO_DATA = Default("stateful", "no")
 _LICENCES = {Kind.WINDOWS_LICENCE: "windows", Kind.SQL_LICENCE: "sql"}
 
@@ -220,6 +148,9 @@ def _doubted_defaults(blueprint: Blueprint) -> Iterator[tuple[Statement, str]]:
     for name, site in blueprint.sites.items():
         if site.backup.offsite:
             yield Default("offsite.backup", "no"), name
+        terms = blueprint.terms.for_site(name)
+        if "storage" not in (*terms.owned, *terms.assumed_new):  # the user has said so
+            yield from ((Default(key, "no"), name) for key in _SHARED_STORAGE)
     keys = (fact.key for fact in blueprint.statements.displaced_facts)
     names = [key.name for key in keys if key.question in ATTACHED_STORAGE]
     names += (name for caveat in conditions_on_outside_data(blueprint) for name in caveat.workloads)
@@ -295,7 +226,7 @@ def _deployment_assumptions(advice: Advice) -> Iterator[_Found]:
         answer = resolved_answers_of(advice).workloads[name]["deployment"]
         if answer.status != ASSUMED or advice.is_proposed("workload", name, "deployment"):
             continue
-        if workload.guest_layer == "application":  # several domain controllers replicate anyway
+        if workload.product == CONTROLLER:  # several of them always replicate
             continue
         if len(answer.question.choices({"product": workload.product})) > 1:
             yield Affects.METHODS, Default("deployment", answer.value), "workload", name

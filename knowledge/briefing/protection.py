@@ -75,6 +75,8 @@ class Protection:
     """How well the outage in ``restart`` meets the system's limit."""
     is_served_during_restore: bool
     """Whether controllers at other sites answer while this system is restored or failed over."""
+    keeps_mailboxes_at_home: bool
+    """Whether a DAG gains a local member only so that no host failure makes it change sites."""
 
 
 class Benefit(StrEnum):
@@ -218,6 +220,8 @@ def _protection_of_workload(
     is_replicated = any(
         vm.is_replica and vm.cluster != workload.cluster for vm in workload.machines
     )
+    standing, group = _restart_standing_against_host_outage_limit(workload, restart), workload.group
+    gains_member = any(vm.is_added_by_design for vm in workload.machines_in_roles(Role.MEMBER))
     return Protection(
         by_guests=_has_redundant_servers_at_own_site(blueprint, workload, method),
         by_hosts=workload.host_layer not in ("", "nothing"),
@@ -226,7 +230,10 @@ def _protection_of_workload(
         or _is_copied_by_stretched_cluster(blueprint, workload),
         target=blueprint.clusters[copy.target].site if copy and copy.is_on_another_cluster else "",
         restart=restart,
-        restart_standing=_restart_standing_against_host_outage_limit(workload, restart),
+        restart_standing=standing,
+        keeps_mailboxes_at_home=bool(group and group.kind == "dag" and group.remote_votes)
+        and gains_member
+        and standing is Standing.MET,
         is_served_during_restore=(is_restored or is_replicated)
         and _has_peer_controllers_elsewhere(blueprint, workload),
     )

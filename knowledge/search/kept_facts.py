@@ -108,6 +108,8 @@ def _with_changes_as_plans(
         if _is_name_of_removed_site(after, point, was):
             continue
         value = new.answers.get(key)
+        if (key, was, value) == ("deployment", None, "standalone") and key not in old.today:
+            continue  # this only withdraws a proposal, and changes no server
         if _is_unknown_or_no_wish(point, value):
             if _is_unknown_or_no_wish(point, was):
                 continue

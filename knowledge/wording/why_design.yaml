@@ -63,6 +63,9 @@ partners: {en: "For {whom}, failover goes to another server that is already runn
 partners.needed: {en: "A restart ({span}) can take too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないおそれがあるため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 partners.needed.certain: {en: "A restart ({span}) takes too long for {whom}, so another server is kept running for failover.", ja: "{whom}は、再起動 ({span}) では間に合わないため、複数のサーバーを稼働させ、残るサーバーにフェールオーバーする。"}
 partners.needed.both: {en: "A restart ({span}) takes too long for {whom} and can take too long for {others}, so another server is kept running for failover.", ja: "再起動 ({span}) では、{whom}は間に合わず、{others}も間に合わないおそれがある。このため、フェールオーバー先のサーバーも稼働させる。"}
+second-dag-member:
+  en: "A restart would meet the RTO. We still add a second server at its site, because with one, a host failure would move all mailboxes across the WAN link (our judgement)."
+  ja: "再起動でも RTO は満たすが、1 台ではホスト障害のたびに全メールボックスが別サイトへ切り替わるため、自サイトに 2 台目を置く (本書の判断)。"
 saves-enterprise:
   en: An availability group of all these servers would need the Enterprise edition, because Standard allows only two replicas.
   ja: すべてのサーバーで可用性グループを構成する案は、Standard ではレプリカが 2 つまでのため、Enterprise エディションが必要になる。

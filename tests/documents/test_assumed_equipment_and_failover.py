@@ -4,7 +4,8 @@ import pytest
 
 from documents.report import report
 from facts.sections.prices import Kind
-from knowledge.briefing.assumptions import Default, Premise, assumptions_for
+from knowledge.briefing.assumption_kinds import Default, Premise
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.briefing.subjects.free_ports import FreePorts
 from knowledge.briefing.subjects.unordered_backup import BackupPart, unordered_backup_parts
 from knowledge.estate.assessment.evaluate import assessment_of

@@ -10,7 +10,8 @@ from documents.chapters.page_one.summary import page_one_blocks
 from documents.report import in_one, report
 from documents.writing.context import Context
 from facts.sections.prices import Kind
-from knowledge.briefing.assumptions import Premise, assumptions_for
+from knowledge.briefing.assumption_kinds import Premise
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.briefing.subjects.additions import additions_to_existing_hosts
 from knowledge.briefing.subjects.premises import sql_cores_without_assurance
 from knowledge.estate.assessment.evaluate import assessment_of

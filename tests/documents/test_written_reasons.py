@@ -73,7 +73,7 @@ def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
     assert len(own) >= 2
     assert [cell for cell in own if "[" in cell] == []
     problems = [row["Problem"] for row in rows(text, "No.", "Problem")]
-    assert any("Support" in cell and "on DB [" in cell for cell in problems)
+    assert any("Support" in cell and "of DB [" in cell for cell in problems)
 
 
 def test_the_end_of_support_of_a_guest_cites_the_lifecycle_of_its_release():

@@ -7,7 +7,8 @@ import pytest
 from facts.inventory.reading import read
 from facts.inventory.to_design import to_design
 from facts.inventory.workloads import propose
-from knowledge.briefing.assumptions import Premise, assumptions_for
+from knowledge.briefing.assumption_kinds import Premise
+from knowledge.briefing.assumptions import assumptions_for
 from tests.support.designs.open_estates import proposed
 
 WINDOWS, LINUX = "Microsoft Windows Server 2022 (64-bit)", "Red Hat Enterprise Linux 9 (64-bit)"

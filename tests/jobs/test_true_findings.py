@@ -8,6 +8,7 @@ from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose, report
 from knowledge.briefing.answers.choosing import design_with_plan
 from knowledge.briefing.answers.findings import State
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.text.search.plan import finding_rows
 from tests.support.jobs.findings import assert_findings_stay
@@ -193,11 +194,48 @@ def test_an_accepted_single_path_is_told_by_its_row_and_not_by_the_opening():
     assert risk.endswith("| Accepted (decision 1). |")
 
 
-@pytest.mark.sweep
 def test_two_domain_controllers_are_not_assumed_to_do_without_replication():
     controllers = f"name: AD, product: ad-domain-controller, instances: 2, {SIZE}"
     files = f"name: Files, product: file-server, {SIZE}"
-    text = report(assess(design_of(ON_ARRAY, controllers, files)), "en")
-    assert re.findall(r"own clustering or replication is not in use. \| (.*?) \|", text) == [
-        "Files"
-    ]
+    assert assumed_for(design_of(ON_ARRAY, controllers, files), "deployment") == {"Files"}
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("owned", "names"), [("", {"Mill"}), (", existing: {storage: no}", set())])
+def test_that_there_is_no_storage_is_assumed_only_until_the_user_says_so(owned, names):
+    assert assumed_for(design_of(f"host_release: 2025{owned}"), "shared_storage.") == names
+
+
+def assumed_for(design, question):
+    return {
+        name
+        for assumption in assumptions_for(assess(design).advice)
+        if getattr(assumption.statement, "question", "").startswith(question)
+        for name in assumption.names
+    }
+
+
+@pytest.mark.sweep
+def test_dropping_a_requested_guest_cluster_plans_no_change_to_a_standalone_server():
+    database = (
+        "name: Orders, product: sql-server, wishes: {guest_layer: guest-cluster}, "
+        'tolerated: {outage: 1 h}, machines: "name,processors,memory_gb,disk_gb\\nsql01,4,16,300"'
+    )
+    design = design_of("host_release: 2025", database)
+    decisions = assess(design).to_dict()["customer_decisions"]
+    (layers,) = (each["id"] for each in decisions if each["id"].startswith("combined-clustering"))
+    result = assess(choose(design, layers, "hosts-only"))
+    assert not result.assessment.blueprint.planned
+    assert opening(result).startswith("**This design meets all specified requirements.**")
+
+
+@pytest.mark.sweep
+def test_the_second_exchange_server_and_the_alternate_witness_have_their_reasons():
+    mail = (
+        f"name: Mail, product: exchange, {SIZE}, tolerated: {{outage: 4 h}}, "
+        "disaster: {outage: 4 h, loss: 1 h}"
+    )
+    colo = "{name: Colo, role: dr, host_release: 2025}"
+    text = report(assess(design_of("host_release: 2025", mail, APP, other_site=colo)), "en")
+    assert "would move all mailboxes across the WAN link" in text
+    assert "an alternate witness at Colo" in text

@@ -9,7 +9,8 @@ from documents.writing.context import Context
 from documents.writing.grouping import group_by_key
 from documents.writing.markdown import escape, table
 from facts.question_bank import by_id
-from knowledge.briefing.assumptions import Affects, Assumption, assumptions_for
+from knowledge.briefing.assumption_kinds import Affects, Assumption
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.decisions import DECISIONS, WISHES
 from knowledge.estate.blueprint.machine_set import MachineSet
 from knowledge.text.briefing.assumptions import assumption_text

@@ -262,6 +262,8 @@ def _remarks_on_local_protection(context: Context, workload: Workload) -> Iterat
     standby = workload.machines_in_roles(Role.STANDBY)
     if workload.deployment == "fci" and workload.edition == "standard" and standby:
         yield context.text("why_design.saves-enterprise")
+    if protections_by_workload(context.advice)[workload.name].keeps_mailboxes_at_home:
+        yield context.text("why_design.second-dag-member")
 
 
 def source_shared_by_all_workloads(

@@ -14,6 +14,7 @@ from knowledge.advice import DecisionTaken
 from knowledge.briefing.emphasis.options import is_possible_in_any_decision
 from knowledge.briefing.emphasis.requests import describes_existing_site, is_fact_of_today
 from knowledge.briefing.subjects.separation import vms_kept_apart
+from knowledge.estate.blueprint.alternate_witness import dag_site_needing_alternate_witness
 from knowledge.estate.blueprint.model import Cluster, Location, Witness
 from knowledge.guidance import figure, guidance
 from knowledge.text.estate.assessment import guest_cluster_witness_text
@@ -228,6 +229,8 @@ def _guest_quorum_setting_cells(context: Context, name: str) -> Cells | None:
     standbys = sum(vm.cluster != workload.cluster for vm in workload.members_and_standbys_in_group)
     if standbys and not group.remote_votes and workload.deployment == "ag":
         value = context.text("settings.members.voteless", members=value, count=standbys)
+    if site := dag_site_needing_alternate_witness(context.blueprint, workload):
+        value = context.text("settings.members.alternate", members=value, site=escape(site))
     why = context.text("settings.members.why")
     return Cells(value, context.with_citations(why, guidance()["guest-quorum-needs-a-majority"]))
 

@@ -68,11 +68,9 @@ def decisions_on_risk(advice: Advice, risk: RemainingRisk) -> list[NumberedDecis
 
 def _decisions_on_discouraged_options(advice: Advice, risk: Risk) -> list[NumberedDecision]:
     """Return the rows that tell the options; none if one of them has no row."""
-    topics = {decision.id: decision.topic for decision in advice.decisions}
     rows = decisions_by_objection(advice)
     found = [
-        rows.get(Unfollowed(noted.name, topics[noted.decision], noted.option))
-        for noted in risk.findings
+        rows.get(Unfollowed(noted.name, noted.decision, noted.option)) for noted in risk.findings
     ]
     return [*{row.id: row for row in found if row}.values()] if all(found) else []
 

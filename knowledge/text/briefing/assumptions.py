@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 
 from facts.question_bank import NO_LIMIT, by_id
-from knowledge.briefing.assumptions import (
+from knowledge.briefing.assumption_kinds import (
     Assumption,
     Default,
     GuessedProduct,

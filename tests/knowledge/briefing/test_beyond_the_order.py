@@ -4,7 +4,8 @@ import pytest
 
 from documents.report import report
 from facts.design_file import parse
-from knowledge.briefing.assumptions import Default, assumptions_for
+from knowledge.briefing.assumption_kinds import Default
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.preparations import Preparation, preparations_for
 from knowledge.estate.assessment.model import Measure

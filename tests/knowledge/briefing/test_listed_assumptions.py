@@ -3,7 +3,8 @@
 import pytest
 
 from documents.report import in_one
-from knowledge.briefing.assumptions import Default, assumptions_for
+from knowledge.briefing.assumption_kinds import Default
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.search.changes import Point
 from knowledge.search.trials import advice_after
 from knowledge.terms import BARRING

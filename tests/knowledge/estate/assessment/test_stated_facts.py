@@ -4,7 +4,8 @@ import pytest
 
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose, report
-from knowledge.briefing.assumptions import Default, assumptions_for
+from knowledge.briefing.assumption_kinds import Default
+from knowledge.briefing.assumptions import assumptions_for
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.single_points import single_points_of_failure
 from tests.support.designs.design_files import FOLDER, is_plainly_met, rows_of
