@@ -155,7 +155,11 @@ def test_judging_is_told_from_telling(kind, judging, telling):
 
 @pytest.mark.parametrize(
     ("prefix", "listed"),
-    [("order.brief.", set(Kind) - set(MINOR_KINDS)), ("handover.rest.", set(PARTLY_SCRIPTED))],
+    [
+        # A witness is a minor item, but often the only one of a health check.
+        ("order.brief.", set(Kind) - set(MINOR_KINDS) | {Kind.WITNESS}),
+        ("handover.rest.", set(PARTLY_SCRIPTED)),
+    ],
 )
 def test_what_the_code_lists_is_what_has_a_wording(prefix, listed):
     keys = (key.removeprefix(prefix) for key in wording_catalogue() if key.startswith(prefix))

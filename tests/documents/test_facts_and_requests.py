@@ -48,6 +48,7 @@ def existing(answers, hosts=3, standing="yes"):
     return parse(EXISTING % (standing, hosts, answers)).design
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("witness", ["nothing", "disk"])
 @pytest.mark.parametrize(("standing", "is_fact"), [("yes", True), ("no", False)])
 def test_witness_and_storage_are_facts_only_at_an_existing_site(witness, standing, is_fact):
@@ -84,6 +85,7 @@ def test_storage_of_unknown_kind_is_not_bought_again(more, is_owned):
     assert ("storage" in blueprint_of(advice).terms.for_site("Main").owned) is is_owned
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("sites", "wish", "name"),
     [

@@ -89,6 +89,7 @@ def test_a_missing_answer_has_a_row_and_nothing_is_promised():
     assert "cannot be judged" in opening("exchange-replica")
 
 
+@pytest.mark.sweep
 def test_a_concession_names_its_reason_and_its_method():
     (row,) = rationale.recommended_changes(page_one("no-data-loss"))
     assert "within about 5 ms [1]" in row["Problem"]
@@ -96,6 +97,7 @@ def test_a_concession_names_its_reason_and_its_method():
     assert "relaxes a target" in opening("no-data-loss")
 
 
+@pytest.mark.sweep
 def test_a_presumed_fact_is_an_if_and_then_a_condition_but_no_purchase():
     decision = assessed("no-data-loss").to_dict()["customer_decisions"][0]
     (fix,) = (own for own in decision["choices"] if own["label"].startswith("If the round trip"))

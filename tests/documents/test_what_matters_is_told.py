@@ -45,6 +45,7 @@ workloads: [{{{system("Apps", SOON, vms=4)}}}]
     assert "Azure へ複製する" in page_one(result, "ja")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("rto", "is_told"), [("7 d", True), ("8 h", False)])
 def test_page_one_tells_when_a_restore_would_cost_clearly_less(rto, is_told):
     slow = f"tolerated: {{outage: 30 min}}, disaster: {{loss: 1 d, outage: {rto}}}, {BACKED_UP}"
@@ -89,6 +90,7 @@ def test_the_off_site_decision_names_its_place_and_only_what_the_copy_holds():
     assert not any("Lab" in text for text in effects.values())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("shop_vms", "holder"), [(1, "Main"), (12, "Second")])
 def test_the_copy_does_not_go_to_a_tiny_branch(shop_vms, holder):
     apps = system("Apps", f"survive: {{site: no}}, {BACKED_UP}", vms=50, gb=400)
@@ -100,6 +102,7 @@ def test_the_copy_does_not_go_to_a_tiny_branch(shop_vms, holder):
     assert is_at_third_place is (holder == "Main")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("percent", "expected"),
     [(30, "is for today's data, without growth"), (50, "includes the planned growth")],

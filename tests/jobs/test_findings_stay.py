@@ -83,8 +83,8 @@ def test_the_rows_stay_after_apply_all(stem):
         assert max(len(cell.split()) for cell in cells) <= 40
 
 
+@pytest.mark.sweep
 @pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep_repeats
 @pytest.mark.parametrize("seed", range(3))
 def test_the_rows_keep_their_numbers_in_whatever_order_they_are_taken(seed):
     result = assess(faulty(HEALTH_CHECK))
@@ -229,6 +229,7 @@ def test_a_row_has_its_own_symptom_and_not_that_of_an_earlier_row():
     assert "2019 → 2022" in release["Recommended change"]
 
 
+@pytest.mark.sweep
 def test_the_heading_of_the_diagram_names_the_first_row():
     result = assess(faulty(HEALTH_CHECK))
     assert "memory" in findings(result)[0]["Problem"]
@@ -236,6 +237,7 @@ def test_the_heading_of_the_diagram_names_the_first_row():
     assert heading == "Not met: memory of Depot if a host fails"
 
 
+@pytest.mark.sweep
 def test_apply_all_does_not_buy_a_link_that_was_refused_while_another_fault_hid_its_effect():
     design = faulty(HEALTH_CHECK)
     result = after_plan(choose(design, ids_by_number(assess(design).advice)[3], "accept"))

@@ -122,6 +122,7 @@ def assert_signing_keeps_plan(design):
     assert priced.design.signed == version.signed
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "design",
     [file_server_without_loss, pytest.param(database_at_lone_site, marks=pytest.mark.sweep)],
@@ -175,6 +176,7 @@ def draft():
     return fresh_advice(file_server_without_loss())
 
 
+@pytest.mark.sweep
 def test_signing_starts_no_new_search(draft, monkeypatch):
     version = signed_version(draft)
     monkeypatch.setattr(StepSearch, "run", lambda _: pytest.fail("the plan was searched again"))

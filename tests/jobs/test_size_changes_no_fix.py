@@ -41,8 +41,8 @@ def with_vms(design, total):
     return replace(design, workloads=(*design.workloads, tiny))
 
 
+@pytest.mark.sweep
 @pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     "name",
     [

@@ -81,7 +81,7 @@ def copies_machines(result):
     return result.assessment.blueprint.workloads["Core"].copy.kind_entry.copies_whole_machines
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("loss", "round_trip"), [(0, "up-to-5"), (0, "more"), ("45 s", "up-to-5"), ("2 min", "more")]
 )

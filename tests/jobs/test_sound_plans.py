@@ -120,6 +120,7 @@ def test_nothing_is_bought_for_a_target_that_no_method_reaches(memory):
     )
 
 
+@pytest.mark.sweep
 def test_a_target_out_of_reach_is_relaxed_before_a_shortage_is_mended():
     first, second = plan_of(broker(mbps=5, outage=0)).steps
     assert first.best_fix.is_concession

@@ -40,8 +40,8 @@ def with_remark(advice, remark):
     return advice_with_own_words(advice, words)
 
 
+@pytest.mark.sweep
 @pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep_repeats
 @pytest.mark.parametrize("stem", [HEALTH_CHECK, "no-second-site", "near-sites"])
 def test_titles_and_remarks_start_no_search(stem):
     advice, _ = read_in_full(faulty(stem))

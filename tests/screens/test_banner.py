@@ -41,6 +41,7 @@ def test_a_condition_of_the_result_after_the_plan_is_not_hidden():
     assert banner(faulty(HEALTH_CHECK)) == [NOT_MET, "With 4 changes it would, with conditions."]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_accepted_miss_is_named_before_and_after_the_other_changes(language):
     memory, target = plan_of(fresh_advice(TWO_FAULTS)).steps
@@ -52,6 +53,7 @@ def test_an_accepted_miss_is_named_before_and_after_the_other_changes(language):
         assert "Files" in rest
 
 
+@pytest.mark.sweep
 def test_a_partial_plan_promises_nothing(monkeypatch):
     monkeypatch.setattr(budget, "BUDGET", 0)
     assert plan_of(fresh_advice(TWO_FAULTS)).is_partial

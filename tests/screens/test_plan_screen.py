@@ -69,6 +69,7 @@ def buttons_of(at, decision):
     return [button.label for button in at.container(key=f"finding-{decision.id}").button]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_each_change_stands_once_even_with_its_options(language):
     at = opened(language, TWO_FAULTS, "overview", answers=False)
@@ -84,6 +85,7 @@ def test_each_change_stands_once_even_with_its_options(language):
         assert plain(markdown(at)).count(change) == 1
 
 
+@pytest.mark.sweep
 def test_decided_rows_stay_and_their_options_wait_until_they_are_opened(monkeypatch):
     worded, word = [], decision_list.listed_decision_text
 
@@ -134,6 +136,7 @@ def test_a_single_point_is_accepted_as_a_risk_and_stays_in_the_table():
     assert design_of(at).sites == office(ONE_PATH, NO_WITNESS).sites
 
 
+@pytest.mark.sweep
 def test_the_signing_dialog_leads_to_the_open_decisions():
     at = opened("en", TWO_FAULTS, "hand-over", answers=False)
     at.button(key="open-sign").click().run()
@@ -144,6 +147,7 @@ def test_the_signing_dialog_leads_to_the_open_decisions():
     assert design_of(at) == TWO_FAULTS
 
 
+@pytest.mark.sweep
 def test_apply_all_takes_the_rows_that_are_not_required_although_nothing_is_missed():
     at = decisions(office(ONE_PATH, NO_WITNESS))
     assert "one NIC" not in text_in(at, "recommendation"), "its row says that"

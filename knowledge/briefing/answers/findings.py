@@ -223,7 +223,7 @@ def changes_without_row(advice: Advice) -> list[PlannedChange]:
 
 def decisions_by_objection(advice: Advice) -> dict[Unfollowed, NumberedDecision]:
     """Return each discouraged option of today that a row tells, whether it is open or accepted."""
-    told = {}
+    told: dict[Unfollowed, NumberedDecision] = {}
     for finding in findings_of(advice):
         change = finding.improvement.choice if finding.improvement else finding.change
         if change and finding.state is not State.TAKEN:

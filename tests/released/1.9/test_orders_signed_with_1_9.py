@@ -19,6 +19,7 @@ def signed_design(name):
     return load(Path(__file__).with_name(f"{name}.signed.yaml"))
 
 
+@pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     ("name", "status", "condition", "is_reassessed"),
     [

@@ -206,7 +206,7 @@ def test_a_fix_backs_up_inside_only_the_systems_that_need_it(system):
     assert (backup.method, backup.in_guests, result.status) == ("from-host", ("A", "B"), "met")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("choice", "plant"),
     [("keep-local", "site-loss-942ae3a1"), ("copy-backup", "site-loss-488d16c6")],

@@ -67,6 +67,7 @@ def test_the_only_controller_of_a_domain_needs_none():
     assert (controllers_bought(result), "azure-controller" in conditions(result)) == (set(), False)
 
 
+@pytest.mark.sweep
 def test_the_small_server_stays_an_option_with_a_way_back():
     offered = decision_on(result_of(main()), OUTSIDE)["choices"]
     assert [entry["id"] for entry in offered if entry["recommended"]] == ["azure"]

@@ -64,6 +64,7 @@ def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness
     assert "do not protect" not in text
 
 
+@pytest.mark.sweep
 def test_only_the_plant_without_a_controller_gets_one():
     result = assess(without_controller(plants(), "PB-DC"), AS_OF)
     assert (result.status, controllers(result)) == ("met", AS_LISTED)
