@@ -261,7 +261,7 @@ def _ids_standing_for(advice: Advice, stored_id: str) -> Iterator[str]:
             if any(map(coverage.has_cause, symptoms_of(advice, decision))):
                 yield decision.id
         return
-    search = partial(decision_behind_id, advice, stored_id, plan.decisions)
+    search = partial(decision_behind_id, advice, stored_id, plan)
     if earlier := cached_until_accepting(advice, f"faults behind {stored_id}", search):
         problems = problems_covered(advice, earlier)
         for decision in plan.decisions:

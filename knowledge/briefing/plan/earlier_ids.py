@@ -19,6 +19,7 @@ from operator import or_
 from facts.earlier.id_checksums import first_match, likely_sets, subsets
 from facts.sections.own_words import id_from_topic_and_facts, topic_of_id
 from knowledge.advice import Advice
+from knowledge.briefing.choices.needed_steps import advice_after_fixes
 from knowledge.briefing.decision_kinds import CURED_TOPICS, LaterSearch, Missed, Refused, Remedy
 from knowledge.briefing.grouping import group_by_key
 from knowledge.briefing.plan.causes import (
@@ -28,6 +29,7 @@ from knowledge.briefing.plan.causes import (
     missed_requirements_key,
     with_remedies,
 )
+from knowledge.briefing.plan.model import Plan
 from knowledge.estate.assessment.causes import LACK_OF_ROOM
 from knowledge.estate.assessment.model import Measure, Row
 from knowledge.estate.blueprint.model import Blueprint, Event
@@ -62,7 +64,7 @@ _COST_BY_KIND = {
 
 
 def decision_behind_id(
-    advice: Advice, decision_id: str, listed: Sequence[Refused | Missed] = ()
+    advice: Advice, decision_id: str, plan: Plan | None = None
 ) -> Refused | Missed | None:
     """Return the decision on exactly the faults that an id stood for; None if they have changed."""
     if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
@@ -76,7 +78,7 @@ def decision_behind_id(
     today = (cause for cause in causes_of(advice) if isinstance(cause, Refused))
     if unchanged := next((cause for cause in (*today, *refusals) if cause.id == decision_id), None):
         return unchanged
-    known_groups = [*_rows_of_likely_decisions(advice, listed, causes)]
+    known_groups = [*_rows_of_likely_decisions(advice, plan.decisions if plan else (), causes)]
 
     def search(fixed_facts: Sequence[object], rows: Mapping[Row, object]) -> tuple[Row, ...] | None:
         return rows_behind_id(
@@ -91,7 +93,7 @@ def decision_behind_id(
         found = search((), facts_by_row)
         if found:
             return missed_decision(advice, _remedies_for(groups, found))
-        return _miss_raised_after_steps(advice, decision_id, listed)
+        return _miss_raised_after_steps(advice, decision_id, plan) if plan else None
     for refusal in refusals:
         for facts in _facts_in_earlier_ids(advice, refusal):
             if (found := search(facts, facts_by_row)) is not None:
@@ -103,20 +105,47 @@ def decision_behind_id(
     return None
 
 
-def _miss_raised_after_steps(
-    advice: Advice, decision_id: str, listed: Sequence[Refused | Missed]
-) -> Missed | None:
+def _miss_raised_after_steps(advice: Advice, decision_id: str, plan: Plan) -> Missed | None:
     """Return the miss whose id has the figures that remain after some steps of the plan."""
-    for place, state in enumerate(fault.raised_in for fault in listed):
-        is_new = state and not (place and state is listed[place - 1].raised_in)
-        causes = causes_of(state) if state and is_new else []
+    seen = {row for cause in causes_of(advice) for row in cause.rows}
+    for earlier, state in _states_of_plan(plan):
+        causes = causes_of(state)
         groups = [remedy.rows for cause in causes for remedy in cause.remedies]
-        for rows in _rows_of_likely_decisions(advice, (), causes):
-            if id_from_topic_and_facts("missed", map(facts_of_missed_row, rows)) == decision_id:
-                decision = missed_decision(advice, _remedies_for(groups, rows))
-                decision = replace(decision, raised_in=state)
-                return replace(decision, later_search=LaterSearch.after(listed[:place], decision))
+        matching = (
+            rows
+            for rows in _rows_of_likely_decisions(advice, (), causes)
+            if id_from_topic_and_facts("missed", map(facts_of_missed_row, rows)) == decision_id
+        )
+        # Those releases took the steps in another order, so any part of what a step uncovers may
+        # have been a decision.
+        uncovered = {
+            row: facts_of_missed_row(row) for rows in groups for row in rows if row not in seen
+        }
+        seen.update(uncovered)
+        found = next(matching, None) or rows_behind_id(
+            decision_id, uncovered, blueprint=blueprint_of(state)
+        )
+        if found:
+            decision = missed_decision(advice, _remedies_for(groups, found))
+            decision = replace(decision, raised_in=state)
+            return replace(decision, later_search=LaterSearch.after(earlier, decision))
     return None
+
+
+def _states_of_plan(plan: Plan) -> Iterator[tuple[Sequence[Refused | Missed], Advice]]:
+    """Yield each design on the way through a plan, with the decisions that lead to it.
+
+    Release 1.9 could take the fix of an accepted miss for a later cause, and go on from there.
+    """
+    states = [*(fault.raised_in for fault in plan.decisions), plan.after]
+    for place, state in enumerate(states):
+        if state and not (place and state is states[place - 1]):
+            yield plan.decisions[:place], state
+    for fault in plan.accepted:
+        if fault.has_recommended_fix and (
+            state := advice_after_fixes(plan.after, [fault.best_fix])
+        ):
+            yield (*plan.decisions, fault), state
 
 
 def _rows_of_likely_decisions(

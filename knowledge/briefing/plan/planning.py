@@ -87,7 +87,7 @@ def decision_for_unlisted_id(
     advice: Advice, decision_id: str, plan: Plan | None
 ) -> Refused | Missed | None:
     """Return the faults for which an earlier release or an earlier plan gave out an id."""
-    found = decision_behind_id(advice, decision_id, plan.decisions if plan else ())
+    found = decision_behind_id(advice, decision_id, plan)
     if found or not (plan and plan.is_partial and topic_of_id(decision_id) in CURED_TOPICS):
         return found
     if len(advice.design.workloads) > _MAX_WORKLOADS_PLANNED_WHOLE_BY_1_9:
