@@ -58,7 +58,9 @@ MAY_NAME_A_COPY = {
     "state, propose or try one kind": [
         "facts/inventory/to_design.py",
         "knowledge/briefing/choices/denied_parts.py",
+        "knowledge/briefing/choices/unjudged_restores.py",
         "knowledge/search/candidate_changes.py",
+        "knowledge/search/candidate_methods.py",
         "knowledge/search/closest_figures.py",
         "knowledge/search/methods/designs.py",
         "knowledge/search/methods/kept_proposals.py",

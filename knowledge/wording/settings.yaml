@@ -86,7 +86,7 @@ apart.spread: {en: spread over the hosts, ja: 複数のホストに分散して�
 apart.why: {en: "One host failure must not stop them together.", ja: "ホスト 1 台の障害による同時停止を防ぐ。"}
 members: {en: "{votes} with a vote (witness: {witness})", ja: "票を持つメンバーは {votes} 台、クォーラム監視は{witness}"}
 members.two-sites: {en: "{votes} with a vote here, {remote} at the other site (witness: {witness})", ja: "票を持つメンバーは自サイトに {votes} 台と他サイトに {remote} 台、クォーラム監視は{witness}"}
-members.alternate: {en: "{members}, and an alternate witness at {site}", ja: "{members} (代替の監視は{site})"}
+members.alternate: {en: "{members}, and an alternate witness at {site}", ja: "{members} (予備のクォーラム監視は{site})"}
 members.why: {en: Failover is automatic only while more than half of the votes remain., ja: 自動フェールオーバーには過半数の票が必要である。}
 members.voteless: {en: "{members}; {count} more at the other site, without a vote", ja: "{members}。このほか、投票権のないメンバーを他サイトに {count} 台置く"}
 services-would-need: {en: "Watching services would also need domain trust, and in each guest a firewall rule and the recovery options of the service.", ja: サービスの監視には、ドメインの信頼関係のほか、ゲストごとにファイアウォールとサービスの回復オプションの設定も必要になる。}

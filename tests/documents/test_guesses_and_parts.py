@@ -1,6 +1,7 @@
 """A guess is listed as an assumption, and what holds for some VMs of a system names those."""
 
 import random
+import re
 from dataclasses import replace
 
 import pytest
@@ -24,7 +25,7 @@ from screens.session.design_edits import Place, blank_design, with_answers_at_pl
 from screens.session.role_edits import with_new_workload_for_product
 from tests.support.outputs.design_chapters import settings
 from tests.support.outputs.picture_checks import check
-from tests.support.outputs.rationale import chapter, misses, rows
+from tests.support.outputs.rationale import chapter, rows
 
 AS_OF = "2026-12-30"
 SITE = {"host_release": "2025", "host_count": 3, "shared_storage.iscsi": "yes"}
@@ -106,7 +107,8 @@ def test_raw_disks_and_missing_sizes_are_told_of_the_vms_that_have_them():
 def test_the_miss_of_one_vm_is_told_of_it_alone():
     advice = advised(vm("buyer"), vm("clerk"), vm("till", **UNSUPPORTED))
     text = report(advice, "en")
-    assert [row["VMs"] for row in misses(text) if row["Status"] == "Not met"] == ["till"]
+    (problem,) = (row["Problem"] for row in rows(text, "Problem") if "guest OS" in row["Problem"])
+    assert re.findall("buyer|clerk|till|Servers", problem) == ["till"]
     assert "Not met, affects only till" in text
     picture = Picture(briefing_of(advice), "en")
     (band,) = picture.topology.bands.values()

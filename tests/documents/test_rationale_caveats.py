@@ -56,10 +56,10 @@ def test_a_guest_that_the_hosts_refuse_is_not_counted_again_as_out_of_support():
         for name, system in (("Scanner", 2003), ("Archive", 2012))
     )
     text = report(advised(CLUSTER % "" + machines), "en")
-    fixes = chapter(text, "and their fixes")
-    missed = {row["Status"]: row["VMs"] for row in rows(fixes, "Status")}
-    assert (missed["Not met"], missed["At risk"]) == ("Scanner", "Archive")
-    assert sum("Scanner" in row["Problem"] for row in rows(text, "Problem")) == 1
+    problems = [row["Problem"] for row in rows(text, "Problem")]
+    (refused,) = (problem for problem in problems if "Scanner" in problem)
+    (outdated,) = (problem for problem in problems if "Archive" in problem)
+    assert ("Support has ended" in refused, "Support has ended" in outdated) == (False, True)
 
 
 @pytest.mark.parametrize("is_required", [True, False])

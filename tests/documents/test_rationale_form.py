@@ -377,10 +377,9 @@ def test_no_requirement_that_is_missed_is_absent_from_page_one():
     words = {"not-met": "Not met", "at-risk": "At risk", "unknown": "Unknown"}
     for advice in samples():
         expected = {words[row.status] for row in assessment_of(advice).rows if row.status in words}
-        shown = {row["Status"] for row in misses(report(advice, "en"))}
-        assert (shown & {*words.values()}) <= expected
-        assert bool(shown & {*words.values()}) == bool(expected)
-        assert words.get(assessment_of(advice).status, "Met") in {*shown, "Met"}
+        text = report(advice, "en")
+        assert {row["Status"] for row in misses(text)} & {*words.values()} <= expected
+        assert bool(rows(chapter(text, "1. Summary"), "Problem")) == bool(expected)
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

@@ -161,7 +161,7 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     opening = chapter(text, "1. Summary").partition("###")[0]
     fault, _, reason = what.partition(". ")
     assert fault in opening
-    assert any(re.search(rf"{reason}.*\[\d+", row["Expected"]) for row in rows(text, "Expected"))
+    assert any(re.search(rf"{reason}.*\[\d+", row["Problem"]) for row in rows(text, "Problem"))
     assert any(way_out.lower() in row["We recommend"].lower() for row in refused)
     assert any(because in row["Why not"] for row in rows(text, "What", "Why not"))
 

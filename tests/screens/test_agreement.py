@@ -9,7 +9,7 @@ import pytest
 from lxml import html
 from pptx import Presentation
 
-from documents.handover.slides.table import add_recovery_table_slides
+from documents.handover.slides.recoveries import add_recovery_table_slides
 from facts.design_file import parse
 from knowledge.briefing.briefing import Briefing, briefing_of
 from knowledge.briefing.standing import Standing

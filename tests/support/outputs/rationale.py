@@ -59,11 +59,18 @@ def misses(text: str) -> list[dict[str, str]]:
 
 
 def decisions(text: str) -> list[dict[str, str]]:
-    """The open decisions and conditions, each with its first option and the others."""
+    """The open decisions and conditions, each with its first option and the others.
+
+    An option that reads "change 2" is completed from that row of page one, as a reader would.
+    """
+    changes = {
+        f"change {row['No.']}": row["Recommended change"] for row in recommended_changes(text)
+    }
     options: dict[str, list[str]] = {}
     for row in (*rows(text, "Decision", "Option"), *rows(text, "Decision", "To confirm")):
-        subject, *cells = row.values()
-        options.setdefault(subject, []).append(" ".join(cells).removeprefix("Recommended: "))
+        subject, option, *cells = row.values()
+        option = option.removeprefix("Recommended: ")
+        options.setdefault(subject, []).append(" ".join([changes.get(option, option), *cells]))
     numbered = sorted((int(subject.partition(". ")[0]), subject) for subject in options)
     return [
         {
