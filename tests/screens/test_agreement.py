@@ -18,7 +18,7 @@ from knowledge.estate.assessment.failures.ways import Incident, Way
 from knowledge.estate.assessment.model import Status
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES, phrase
-from knowledge.text.estate.assessment import measure_and_event_text, required_value_text
+from knowledge.text.estate.assessment import required_value_text
 from screens.results.overview.what_happens import recovery_table_html
 from screens.why.ending import REQUIREMENTS
 from tests.support.each import each
@@ -142,9 +142,10 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
     at = opened(language, random_systems(seed, 8), "overview", answers=False)
     first, _, *_ = briefing_of(at.session_state["advice"]).misses
-    assert measure_and_event_text(first.rows[0], language) in plain(at.main.markdown[1].value)
+    standing = phrase(f"briefing.standing.{first.standing}", language)
+    assert f"badge[{standing}]" in plain(at.main.markdown[1].value)
     at.session_state[REQUIREMENTS] = True
     show_tab(at, "architecture")
     line = next(line for line in plain(markdown(at)).splitlines() if re.match(r"\|.*badge", line))
     assert any(required_value_text(row, language) in line for row in first.rows)
-    assert phrase(f"briefing.standing.{first.standing}", language) in line
+    assert standing in line
