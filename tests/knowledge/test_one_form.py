@@ -216,7 +216,8 @@ def test_a_planned_value_is_judged_as_that_value_stated(question):
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_column_is_judged_as_the_answer_of_the_workload(seed):
     random, bank = Random(seed), by_id("workload")
-    design = draw_design(random)
+    # Listed VMs keep their sizes on purpose where the guests attach their shared disks themselves.
+    design = draw_design(random, without=("guest_storage.",))
     system = random.choice(("linux", draw_value(random, bank["guest_system"])))
     typed = with_answers(design.workloads[0], {"instances": 2, "guest_system": system})
     key = random.choice((*SIZES, "guest_system"))
