@@ -149,7 +149,7 @@ def _texts_of(context: Context, is_shown: Callable[[NumberedDecision], bool]) ->
     return [listed_decision_text(context.advice, numbered, context.language) for numbered in shown]
 
 
-def options_of_plan_table(context: Context) -> Iterator[str]:
+def options_of_plan_table(context: Context, *, level: int | None) -> Iterator[str]:
     """Yield the options of each open finding, with their risks and their changes to the order."""
     findings = findings_of(context.advice)
     ids = {
@@ -160,7 +160,7 @@ def options_of_plan_table(context: Context) -> Iterator[str]:
     }
     texts = _texts_of(context, lambda numbered: numbered.id in ids)
     shown = [_without_what_page_one_tells(context, text) for text in texts]
-    yield from _written(context, _options_table(context, "plan.options", shown), level=4)
+    yield from _written(context, _options_table(context, "plan.options", shown), level=level)
     if any(
         option.choice.earlier_steps and option.order for text in shown for option in text.choices
     ):
@@ -244,7 +244,7 @@ def _row_no_longer_raised(context: Context, signed: SignedDecision) -> _Row:
     return _Row([escape(signed_subject(signed, context.language)), *cells], signed.reply.remark)
 
 
-def _written(context: Context, table: _Table, *, level: int) -> Iterator[str]:
+def _written(context: Context, table: _Table, *, level: int | None) -> Iterator[str]:
     """Yield a table of decisions unless it is empty, with their remarks if there are any."""
     head = [context.text("deciding.column.decision"), *table.columns]
     cells = [[*row.cells] for row in table.rows]

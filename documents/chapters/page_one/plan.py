@@ -80,10 +80,10 @@ def _details_and_alternatives(context: Context) -> Iterator[str]:
             ]
             for row in rows
         ]
-        yield from titled_table(context, "plan.in-full", head, cells, level=4)
-    if _has_misses(context):
+        yield from titled_table(context, "plan.in-full", head, cells, level=None)
+    if has_misses := _has_misses(context):
         yield from missed_requirements_table(context, with_heading=False)
-    yield from options_of_plan_table(context)
+    yield from options_of_plan_table(context, level=4 if rows or has_misses else None)
 
 
 def _has_misses(context: Context) -> bool:

@@ -22,10 +22,13 @@ def titled_table(
     title_key: str,
     head: Sequence[str],
     rows: Sequence[Sequence[str]],
-    level: int = 3,
+    level: int | None = 3,
 ) -> Iterator[str]:
-    """Yield a table under its caption, or under a heading in a language without captions."""
+    """Yield a table under its caption, or under a heading in a language without captions.
+
+    A table that opens a section needs no heading of its own, and has no ``level``.
+    """
     title = context.text(title_key)
-    if not context.has_captions:
+    if level and not context.has_captions:
         yield heading(level, title)
     yield from context.table_with_caption(title, head, rows)
