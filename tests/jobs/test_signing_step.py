@@ -1,7 +1,6 @@
 """Signing changes only the approval, and the signed proposal stays while the design does."""
 
 import random
-import re
 from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
@@ -16,7 +15,6 @@ from knowledge.briefing.answers.choosing import design_with_choice, design_with_
 from knowledge.briefing.answers.decided_options import options_of
 from knowledge.briefing.answers.replies import numbered_decisions
 from knowledge.briefing.approval.approving import approved
-from knowledge.briefing.plan.planning import plan_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
@@ -25,7 +23,6 @@ from knowledge.search.proposals.decided.holding import decided_answers
 from knowledge.search.proposals.open_points import with_proposed_answers
 from knowledge.search.proposals.signed_proposal import signed_proposal
 from knowledge.search.proposals.variants import proposal_of, taken
-from knowledge.text.catalogue import phrase
 from screens.session.design_edits import (
     WHOLE,
     Place,
@@ -88,14 +85,7 @@ def cases(paths, mark):
 def test_signing_leaves_chapters_2_to_5_unchanged(path):
     before = fresh_advice(load(path).design)
     after = fresh_advice(signed_and_reopened(before))
-    # The options of a plan move to page one, among the decisions that were left open.
-    heading = re.escape(phrase("plan.options", "en"))
-    found = re.search(rf"#### {heading}\n\n(?:\|.*\n)+\n", chapters_2_to_5(before))
-    assert bool(found) == bool(plan_of(before))
-    table = found[0] if found else ""
-    assert chapters_2_to_5(after) == chapters_2_to_5(before).replace(table, "")
-    page_one = report(after, "en").partition("\n## 2")[0]
-    assert all(line in page_one for line in table.splitlines()[1:])
+    assert chapters_2_to_5(after) == chapters_2_to_5(before)
     # The design as built, in which two near sites may be one.
     assert_recognised_with_either_signature(replace(after.design, proposed={}))
 

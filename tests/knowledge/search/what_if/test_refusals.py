@@ -200,7 +200,11 @@ TOLD = {
         STANDARD.replace("2022", "2012"),
         NO_LOSS,
         "host cluster",
-        ["Storage Spaces Direct", "Datacenter edition", "on the hosts of Main"],
+        [
+            "Storage Spaces Direct",
+            "Datacenter edition",
+            "hosts at Main: Windows Server 2012 → 2025",
+        ],
         "provide",
     ),
     "no loss with every storage ruled out": (
