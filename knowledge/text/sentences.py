@@ -43,11 +43,19 @@ def join_phrases_for_table_cell(texts: Iterable[str], language: str) -> str:
     return phrase("documents.join.parts", language).join(texts)
 
 
+def fits_in_cell(text: str, language: str) -> bool:
+    """Tell whether a text is short enough for a cell of page one."""
+    return _length_in_cell(text, language) <= _MOST_IN_CELL[language]
+
+
 def count_fitting_in_cell(sentences: Iterable[str], language: str) -> int:
     """Return how many of some sentences a cell of page one takes. It always takes the first."""
-    lengths = (len(text) if language == "ja" else len(text.split()) for text in sentences)
-    totals = accumulate(lengths)
+    totals = accumulate(_length_in_cell(text, language) for text in sentences)
     return max(1, sum(total <= _MOST_IN_CELL[language] for total in totals))
+
+
+def _length_in_cell(text: str, language: str) -> int:
+    return len(text) if language == "ja" else len(text.split())
 
 
 def split_into_sentences(text: str, language: str) -> list[str]:

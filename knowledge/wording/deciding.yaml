@@ -88,6 +88,7 @@ order.open: {en: not calculated, ja: 未算出}
 order.same: {en: "none", ja: "なし"}
 order.details: {en: "details only", ja: "細部のみ"}
 order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}
+order.long: {en: "{first}. Also {rest}", ja: "{first}。このほか、{rest}"}
 order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}
 order.unsized: {en: "{sign} {name} (to be sized)", ja: "{sign} {name} (数量は未定)"}

@@ -28,7 +28,12 @@ from knowledge.text.estate.order import (
     planned_change_texts_of_item,
     quantity_with_counter_word,
 )
-from knowledge.text.sentences import comma_list, join_phrases_for_table_cell
+from knowledge.text.sentences import (
+    comma_list,
+    count_fitting_in_cell,
+    fits_in_cell,
+    join_phrases_for_table_cell,
+)
 
 _PLUS, _MINUS = "+", "\N{MINUS SIGN}"
 
@@ -42,8 +47,26 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
     entries += dict.fromkeys(_exchange_text(item, language) for item in effect.exchanged)
     if not entries:
         return phrase(f"deciding.order.{'details' if effect.changes_order else 'same'}", language)
+    whole = _list_with_cost(entries, effect.cost_percent, language)
+    if fits_in_cell(whole, language):
+        return whole
+    # Page one shortens a cell by whole sentences, and then needs room to say where the rest is.
+    reserved = _list_with_cost(
+        [phrase("plan.rest.rationale", language)], effect.cost_percent, language
+    )
+    listed = (comma_list([entry, ""], language) for entry in entries)
+    count = max(1, count_fitting_in_cell([reserved, *listed], language) - 1)
+    if count == len(entries):
+        return whole
+    first = _list_with_cost(entries[:count], effect.cost_percent, language)
+    return phrase(
+        "deciding.order.long", language, first=first, rest=comma_list(entries[count:], language)
+    )
+
+
+def _list_with_cost(entries: Sequence[str], percent: int | None, language: str) -> str:
     items = comma_list(entries, language)
-    if not (percent := effect.cost_percent):
+    if not percent:
         return items
     change = f"{_PLUS if percent > 0 else _MINUS}{abs(percent)}"
     return phrase("deciding.order.cost", language, items=items, percent=change)
