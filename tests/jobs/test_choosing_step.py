@@ -239,7 +239,8 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
         assert len(choices) <= 3 + (numbered.decision.topic == "unstated-controller-at-site")
         if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
             # We advise against nothing that we have proposed, only against a stated answer.
-            stated = [is_stated(advice, point) for point, _ in choices[0].changes]
+            points = (*choices[0].asks, *(point for point, _ in choices[0].changes))
+            stated = [is_stated(advice, point) for point in points]
             # Where replicas protect production, an off-site backup is advised but not ordered.
             is_beside_replicas = choices[0].id == "copy-backup" and any(
                 own.copy for own in briefing_of(advice).blueprint.workloads.values()
