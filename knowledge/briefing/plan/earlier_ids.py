@@ -10,9 +10,9 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import reduce
+from functools import partial, reduce
 from itertools import chain, islice
 from operator import or_
 
@@ -70,37 +70,41 @@ def decision_behind_id(
     if (topic := topic_of_id(decision_id)) not in CURED_TOPICS:
         return None
     causes = causes_of(advice, whole_refusals=True)
+    for cause in (*causes_of(advice), *causes):
+        if isinstance(cause, Refused) and cause.id == decision_id:
+            return cause
+    known_groups = [*_rows_of_likely_decisions(advice, plan.decisions if plan else (), causes)]
     groups = [
         remedy.rows for cause in causes if isinstance(cause, Missed) for remedy in cause.remedies
     ]
-    facts_by_row = {row: facts_of_missed_row(row) for rows in groups for row in rows}
-    refusals = [cause for cause in causes if isinstance(cause, Refused)]
-    today = (cause for cause in causes_of(advice) if isinstance(cause, Refused))
-    if unchanged := next((cause for cause in (*today, *refusals) if cause.id == decision_id), None):
-        return unchanged
-    known_groups = [*_rows_of_likely_decisions(advice, plan.decisions if plan else (), causes)]
+    search = partial(
+        rows_behind_id,
+        decision_id,
+        {row: facts_of_missed_row(row) for rows in groups for row in rows},
+        known_groups=known_groups,
+        blueprint=blueprint_of(advice),
+    )
+    if topic != "missed":
+        return _refusal_with_its_misses(advice, causes, groups, search)
+    if found := search():
+        return missed_decision(advice, _remedies_for(groups, found))
+    return _miss_raised_after_steps(advice, decision_id, plan) if plan else None
 
-    def search(fixed_facts: Sequence[object], rows: Mapping[Row, object]) -> tuple[Row, ...] | None:
-        return rows_behind_id(
-            decision_id,
-            rows,
-            fixed_facts=fixed_facts,
-            known_groups=known_groups,
-            blueprint=blueprint_of(advice),
-        )
 
-    if topic == "missed":
-        found = search((), facts_by_row)
-        if found:
-            return missed_decision(advice, _remedies_for(groups, found))
-        return _miss_raised_after_steps(advice, decision_id, plan) if plan else None
-    for refusal in refusals:
+def _refusal_with_its_misses(
+    advice: Advice,
+    causes: Iterable[Refused | Missed],
+    groups: Sequence[Sequence[Row]],
+    search: Callable[..., tuple[Row, ...] | None],
+) -> Refused | None:
+    """Return the refusal for which ``search`` finds the missed rows that its id also covered."""
+    for refusal in (cause for cause in causes if isinstance(cause, Refused)):
         for facts in _facts_in_earlier_ids(advice, refusal):
-            if (found := search(facts, facts_by_row)) is not None:
+            if (found := search(fixed_facts=facts)) is not None:
                 return replace(
                     refusal,
                     remedies=(*refusal.remedies, *_remedies_for(groups, found)),
-                    facts=(*facts, *(facts_by_row[row] for row in found)),
+                    facts=(*facts, *map(facts_of_missed_row, found)),
                 )
     return None
 
@@ -108,7 +112,7 @@ def decision_behind_id(
 def _miss_raised_after_steps(advice: Advice, decision_id: str, plan: Plan) -> Missed | None:
     """Return the miss whose id has the figures that remain after some steps of the plan."""
     seen = {row for cause in causes_of(advice) for row in cause.rows}
-    for earlier, state in _states_of_plan(plan):
+    for earlier, state in _designs_along_plan(plan):
         causes = causes_of(state)
         groups = [remedy.rows for cause in causes for remedy in cause.remedies]
         matching = (
@@ -132,7 +136,7 @@ def _miss_raised_after_steps(advice: Advice, decision_id: str, plan: Plan) -> Mi
     return None
 
 
-def _states_of_plan(plan: Plan) -> Iterator[tuple[Sequence[Refused | Missed], Advice]]:
+def _designs_along_plan(plan: Plan) -> Iterator[tuple[Sequence[Refused | Missed], Advice]]:
     """Yield each design on the way through a plan, with the decisions that lead to it.
 
     Release 1.9 could take the fix of an accepted miss for a later cause, and go on from there.

@@ -50,18 +50,21 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
     whole = _list_with_cost(entries, effect.cost_percent, language)
     if fits_in_cell(whole, language):
         return whole
-    # Page one shortens a cell by whole sentences, and then needs room to say where the rest is.
-    reserved = _list_with_cost(
-        [phrase("plan.rest.rationale", language)], effect.cost_percent, language
-    )
-    listed = (comma_list([entry, ""], language) for entry in entries)
-    count = max(1, count_fitting_in_cell([reserved, *listed], language) - 1)
+    count = _count_of_entries_on_page_one(entries, effect.cost_percent, language)
     if count == len(entries):
         return whole
     first = _list_with_cost(entries[:count], effect.cost_percent, language)
-    return phrase(
-        "deciding.order.long", language, first=first, rest=comma_list(entries[count:], language)
-    )
+    rest = comma_list(entries[count:], language)
+    return phrase("deciding.order.long", language, first=first, rest=rest)
+
+
+def _count_of_entries_on_page_one(
+    entries: Sequence[str], percent: int | None, language: str
+) -> int:
+    """Return how many entries fit a cell beside the cost and the pointer to the rest."""
+    reserved = _list_with_cost([phrase("plan.rest.rationale", language)], percent, language)
+    with_commas = (comma_list([entry, ""], language) for entry in entries)
+    return max(1, count_fitting_in_cell([reserved, *with_commas], language) - 1)
 
 
 def _list_with_cost(entries: Sequence[str], percent: int | None, language: str) -> str:
