@@ -64,6 +64,7 @@ domain_controllers: {en: domain controllers in the design, ja: 設計内のド�
 controller_at_another_site: {en: a domain controller at another site, ja: 別のサイトのドメイン コントローラー}
 controller_beside_hosts: {en: a domain controller beside the hosts of the site, ja: サイト内のホスト以外で稼働するドメイン コントローラー}
 neighbour_has_partner: {en: a remote partner of another domain controller at the site, ja: 同じサイトの他のドメイン コントローラーが別サイトに持つパートナー}
+neighbour_has_one_outside: {en: a domain controller outside the host cluster that is specified for another system of the site, ja: 同じサイトの他のシステムで指定されたクラスター外のドメイン コントローラー}
 controllers_share_a_site: {en: several domain controllers at the site, ja: 同じサイト内の複数のドメイン コントローラー}
 controller_outside: {en: another domain controller outside the host cluster, ja: ホスト クラスター外の別のドメイン コントローラー}
 stateful: {en: stateful, ja: 状態の保持}

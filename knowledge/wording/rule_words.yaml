@@ -198,6 +198,8 @@ clause.controller_beside_hosts.yes: {en: a domain controller runs beside the hos
 clause.controller_beside_hosts.no: {en: no domain controller runs beside the hosts of the site, ja: サイト内のホスト以外のサーバーにドメイン コントローラーがない}
 clause.neighbour_has_partner.yes: {en: another domain controller of the site has a partner at another site, ja: 同じサイトの他のドメイン コントローラーに別サイトのパートナーがある}
 clause.neighbour_has_partner.no: {en: no other domain controller of the site has a partner at another site, ja: 同じサイトの他のドメイン コントローラーに別サイトのパートナーがない}
+clause.neighbour_has_one_outside.yes: {en: another system of the site has a domain controller outside the host cluster, ja: 同じサイトの他のシステムにクラスター外のドメイン コントローラーがある}
+clause.neighbour_has_one_outside.no: {en: no other system of the site has a domain controller outside the host cluster, ja: 同じサイトの他のシステムにクラスター外のドメイン コントローラーがない}
 clause.controller_at_another_site.yes: {en: a domain controller runs at another site, ja: 別のサイトでドメイン コントローラーが稼働している}
 clause.controller_at_another_site.no: {en: no domain controller at another site stands in for the system, ja: システムの代わりになるドメイン コントローラーが別のサイトにない}
 clause.offsite_azure.yes: {en: Azure Site Recovery may be used, ja: Azure Site Recovery を利用できる}

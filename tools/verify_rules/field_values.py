@@ -175,6 +175,7 @@ _ROLLED_UP: Mapping[Stage, Mapping[str, tuple[Value, ...]]] = {
         "domain_controllers": (1, 2, NOT_APPLICABLE),
         "controller_at_another_site": (*_YES_NO, NOT_APPLICABLE),
         "neighbour_has_partner": (*_YES_NO, NOT_APPLICABLE),
+        "neighbour_has_one_outside": (*_YES_NO, NOT_APPLICABLE),
         "controller_beside_hosts": (*_YES_NO, NOT_APPLICABLE),
         "controllers_share_a_site": (*_YES_NO, NOT_APPLICABLE),
         "survive_any_failure": _YES_NO,

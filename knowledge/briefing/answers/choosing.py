@@ -37,7 +37,12 @@ from knowledge.briefing.choices.locality import (
 )
 from knowledge.briefing.choices.named_choices import choices_of, unlisted_choice
 from knowledge.briefing.choices.needed_steps import place_in_plan, steps_needed_by
-from knowledge.briefing.choices.outcomes import ChoiceEffect, advice_after_choice, effect_between
+from knowledge.briefing.choices.outcomes import (
+    ChoiceEffect,
+    advice_after_choice,
+    effect_between,
+    is_halfway,
+)
 from knowledge.briefing.decision_kinds import (
     ACCEPT,
     CURED_TOPICS,
@@ -68,7 +73,7 @@ from knowledge.search.proposals.decided.holding import (
     proposals_of,
 )
 from knowledge.search.proposals.variants import draft_of, stated_design, trial_with_proposals
-from knowledge.search.trials import is_small_design
+from knowledge.search.trials import is_small_design, trial_as_it_stands
 from knowledge.tables.choices import trades_by_topic
 
 _MAX_WITH_EFFECTS = 6
@@ -354,16 +359,26 @@ def effect_of_choice(
         after = advice_after_choice(advice, choice)
         if choice.states_facts:  # the record on a condition is judged too
             after = trial_with_proposals(design_with_choice(advice, numbered, choice), after)
+        if _is_judged_without_proposals(advice):  # else they would all pass for the choice's effect
+            after = trial_as_it_stands(stated_design(after), advice)
         return effect_between(advice, after)
 
     return cached_until_accepting(advice, f"effect of {numbered.id} {choice.id}", work_out)
 
 
+def _is_judged_without_proposals(advice: Advice) -> bool:
+    """Tell whether an advice leaves open what we would propose, as ``advise`` alone does."""
+    design = advice.design
+    return not design.proposed and bool(trial_with_proposals(design, advice).design.proposed)
+
+
 def _effect_within_plan(advice: Advice, fix: Choice) -> ChoiceEffect:
     before, after = place_in_plan(advice, fix)
-    effect, plan = effect_between(before, after), plan_of(advice)
-    was, now, last = (
-        assessment_of(state).status.rank for state in (before, after, plan.after if plan else after)
-    )
+    plan = plan_of(advice)
+    final = plan.after if plan else after
+    effect = effect_between(before, after)
+    recoveries = (each for each in effect.recoveries if not is_halfway(each, before, final))
+    effect = replace(effect, recoveries=tuple(recoveries))
+    was, now, last = (assessment_of(state).status.rank for state in (before, after, final))
     # "Then at risk" would read as a drawback of a step that is only halfway.
     return replace(effect, standing=None) if was < now < last else effect

@@ -177,9 +177,12 @@ def _main_platform(advice: Advice, site: str) -> list[tuple[bool, str]]:
 def _was_only_hidden(risk: RemainingRisk, before: Advice, after: Advice) -> bool:
     """Tell whether a single point was there before, but a host failure stopped the VMs anyway."""
     rows = briefing_of(before).assessment.rows
-    lacked_room = any(row.reason == Cause.NO_ROOM for row in rows)
+    recoveries = briefing_of(before).recoveries_by_workload(Incident.HOST).values()
+    was_down = any(row.reason == Cause.NO_ROOM for row in rows) or any(
+        recovery.cell.way.stays_down for recovery in recoveries
+    )
     is_same_platform = set(risk.affected_names).isdisjoint(sites_with_other_platform(before, after))
-    return isinstance(risk.cause, SinglePoint) and lacked_room and is_same_platform
+    return isinstance(risk.cause, SinglePoint) and was_down and is_same_platform
 
 
 def _cost_change_percent(
@@ -247,6 +250,17 @@ def _changed_recoveries(before: Advice, after: Advice) -> Iterator[ChangedRecove
             names = tuple(recovery.workload for recovery in alike)
             was_lost = all(was[name].cell.loses_all_data for name in names)
             yield ChangedRecovery(incident, names, slowest, was_lost and slowest.way.stays_down)
+
+
+def is_halfway(changed: ChangedRecovery, before: Advice, final: Advice) -> bool:
+    """Tell whether systems stay down with a fix as without it, until a later step of the plan."""
+    was, last = (
+        briefing_of(advice).recoveries_by_workload(changed.incident) for advice in (before, final)
+    )
+    return changed.cell.way.stays_down and all(
+        was[name].cell.way.stays_down and name in last and not last[name].cell.way.stays_down
+        for name in changed.workloads
+    )
 
 
 def _fate(cell: Cell) -> tuple[object, ...]:

@@ -17,6 +17,7 @@ from knowledge.advice import Advice
 from knowledge.briefing.choices.needed_steps import problem_key
 from knowledge.briefing.decision_kinds import Choice, Missed, Refused
 from knowledge.briefing.grouping import group_by_key
+from knowledge.briefing.plan.causes import is_shortage_of_site_or_link
 from knowledge.briefing.plan.net_fix import NetFix
 from knowledge.decisions import SITE_RECOVERY
 from knowledge.estate.assessment.evaluate import assessment_of
@@ -105,6 +106,10 @@ def problem_of(
     advice: Advice, causes: Sequence[Refused | Missed], *, today: Advice, fix: Choice | None = None
 ) -> Problem:
     """Return the problem of some causes, with the figures of ``today`` where that has them too."""
+    if fix:
+        causes = [cause for cause in causes if not _is_only_relieved(cause, fix, today)] or causes
+    if fix and fix.is_concession:
+        causes = sorted(causes, key=lambda cause: not _has_relaxed_target(cause, fix))
     symptoms = _without_repetitions([each for cause in causes for each in _symptoms(advice, cause)])
     first = symptoms[0] if symptoms else None
     rows = [row for cause in causes for row in cause.rows]
@@ -120,6 +125,24 @@ def problem_of(
     )
 
 
+def _is_only_relieved(cause: Refused | Missed, fix: Choice, today: Advice) -> bool:
+    """Tell whether a shortage has its own row, which has sized the part for after this fix."""
+    if not is_shortage_of_site_or_link(cause):
+        return False
+    row = cause.rows_to_cure[0]
+    at_first, at_last = (
+        next((other.achieved for other in assessment_of(state).rows if other.key == row.key), None)
+        for state in (today, fix.trial.after)
+    )
+    return at_first is not None and at_first != row.achieved == at_last
+
+
+def _has_relaxed_target(cause: Refused | Missed, fix: Choice) -> bool:
+    targets = {problem_key(row): row.required for row in assessment_of(fix.trial.after).rows}
+    recoveries = (row for row in cause.rows if row.measure in TIMES)
+    return any(targets.get(problem_key(row)) != row.required for row in recoveries)
+
+
 def _symptoms(advice: Advice, cause: Refused | Missed) -> Iterator[Evidence | Refusal]:
     evidence = _evidence_for(advice, cause)
     refusals = [*_refusals(advice, cause)] if isinstance(cause, Refused) else []
@@ -131,7 +154,8 @@ def _symptoms(advice: Advice, cause: Refused | Missed) -> Iterator[Evidence | Re
 
 def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidence | Refusal]:
     """Join the rows of one kind of miss. What only follows from another symptom is left out."""
-    missing = {row.workload for each in symptoms if isinstance(each, Evidence) for row in each.rows}
+    misses = [symptom for symptom in symptoms if isinstance(symptom, Evidence)]
+    missing = {row.workload for evidence in misses for row in evidence.rows}
     refusals = [
         refusal
         for refusal in symptoms
@@ -139,21 +163,9 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
         if not (refusal.ground.is_shortfall and missing.issuperset(refusal.names))
     ]
     refused = {name for refusal in refusals for name in refusal.names}
-    shown = [evidence for evidence in symptoms if isinstance(evidence, Evidence)]
-    first_rows = (evidence.rows[0] for evidence in shown if evidence.rows[0].measure in TIMES)
-    recoveries = {
-        reason
-        for row in first_rows
-        for reason in (row.reason, *(step.reason for step in row.chain))
-    }
-    has_figures = any(_is_lack_of_size(evidence.rows[0]) for evidence in shown)
-    is_size_first = bool(shown) and _is_lack_of_size(shown[0].rows[0])
     alike = group_by_key(
         (_kind_of_miss(evidence.rows[0]), evidence)
-        for evidence in shown
-        if not (has_figures and evidence.rows[0].workload and is_shortage(evidence.rows[0]))
-        if not (is_size_first and evidence.rows[0].measure in TIMES)
-        if evidence.rows[0].measure in TIMES or evidence.rows[0].reason not in recoveries
+        for evidence in _without_consequences(misses)
         if not all(_follows_refusal(evidence.blueprint, row, refused) for row in evidence.rows)
     )
     joined = (
@@ -162,6 +174,26 @@ def _without_repetitions(symptoms: Sequence[Evidence | Refusal]) -> list[Evidenc
     )
     # What was asked for comes first, as in the opening.
     return [*sorted(refusals, key=lambda refusal: not refusal.ground.option), *joined]
+
+
+def _without_consequences(misses: Sequence[Evidence]) -> Iterator[Evidence]:
+    """Leave out the misses that a lack of size explains, and checks that a recovery restates."""
+    first_rows = [evidence.rows[0] for evidence in misses]
+    reasons_of_recoveries = {
+        reason
+        for row in first_rows
+        if row.measure in TIMES
+        for reason in (row.reason, *(step.reason for step in row.chain))
+    }
+    has_figures = any(map(_is_lack_of_size, first_rows))
+    for evidence, row in zip(misses, first_rows, strict=True):
+        if has_figures and row.workload and is_shortage(row):
+            continue
+        if row.measure in TIMES:
+            if not _is_lack_of_size(first_rows[0]):
+                yield evidence
+        elif row.reason not in reasons_of_recoveries:
+            yield evidence
 
 
 def _kind_of_miss(row: Row) -> tuple[object, ...]:
@@ -199,6 +231,9 @@ def _as_of_today(evidence: Evidence, today: Advice) -> Evidence:
     found = [_rows_of_today(row, today) for row in evidence.rows]
     if not all(found):
         return evidence
+    first = evidence.rows[0]
+    if _is_lack_of_size(first) and (found[0][0].required or 0) > (first.required or 0):
+        return evidence  # today's need would make the new size look too small
     return Evidence(blueprint_of(today), [*dict.fromkeys(row for rows in found for row in rows)])
 
 

@@ -2,7 +2,7 @@
 
 The search takes one cause at a time, so it may raise the memory to 192 GB and, once a later step
 has added a VM, to 256. The customer buys once: the first step then names 256. Likewise a size is
-lowered if a later step has removed the load for which it was chosen.
+lowered if a later step has removed the load for which it was chosen, and then follows that step.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ from knowledge.search.weakening import drops_a_requirement, sites_narrowed_to_bu
 from knowledge.search.what_if.cluster_blockers import loses_only_controller
 
 Fixes = dict[int, Choice]
-"""The recommended fixes by their place in the plan."""
+"""The recommended fixes in the order of the plan, by the place at which the search found them."""
 
 
 def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fixes:
@@ -69,13 +69,16 @@ def _with_sizes_for_final_load(advice: Advice, fixes: Fixes, after: Advice) -> F
     for place, fix in fixes.items():
         if not (rows := [*_shortages_with_less_load(fix, after)]):
             continue
-        others = (other for at, other in fixes.items() if at != place)
-        state = advice_after_fixes(advice, others)
-        sizes = dict(_sizes_needed(state, rows, fix)) if state else {}
-        if sizes and (smaller := _with_sizes(fix, sizes)) is not fix:
-            shorter = fixes | {place: smaller}
-            if trial := _trial_if_as_good(advice, shorter, after, shortened=smaller):
-                fixes, after = shorter, trial
+        others = {at: other for at, other in fixes.items() if at != place}
+        state = advice_after_fixes(advice, others.values())
+        if not state or (smaller := _with_sizes(fix, dict(_sizes_needed(state, rows, fix)))) is fix:
+            continue
+        # The lower size is short until the load is gone, so it goes last unless a step needs it.
+        unsettled = problems_of(state) - problems_of(after)
+        is_needed_earlier = any(other.trial.settled & unsettled for other in others.values())
+        shorter = (fixes if is_needed_earlier else others) | {place: smaller}
+        if trial := _trial_if_as_good(advice, shorter, after, shortened=smaller):
+            fixes, after = shorter, trial
     return fixes
 
 

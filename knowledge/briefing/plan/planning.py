@@ -139,8 +139,8 @@ def _plan_from(search: StepSearch) -> Plan:
     faults, state, decisions = OpenFaults(advice), advice, list[Refused | Missed]()
     for decision in search.accepted:
         faults.withhold(decision)
-    for place, found in enumerate(search.found):
-        cause = found
+    for place in dict.fromkeys((*fixes, *range(len(search.found)))):
+        cause = found = search.found[place]
         if fix := fixes.get(place):
             before, state = state, advice_after_fixes(state, [fix]) or state
             fix = replace(fix, tried=replace(fix.trial, before=before, after=state))

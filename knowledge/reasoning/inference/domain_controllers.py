@@ -30,6 +30,7 @@ COUNTED_FROM: Mapping[str, tuple[str, ...]] = {
     ),
     "controller_at_another_site": ("product", "deployment", "survive.site", "second_copy.site"),
     "neighbour_has_partner": ("product", "deployment", "survive.site", "second_copy.site"),
+    "neighbour_has_one_outside": ("product", "directory.outside"),
     "controllers_share_a_site": ("product", "instances", "deployment"),
 }
 """The questions about every controller of a design from which each field is counted."""
@@ -51,6 +52,7 @@ class Peers(NamedTuple):
     beside_hosts: Value
     has_neighbour: Value
     neighbour_has_partner: Value
+    neighbour_has_one_outside: Value
 
 
 _NO_CONTROLLER = Peers._make(NOT_APPLICABLE for _ in Peers._fields)
@@ -74,6 +76,7 @@ def set_domain_controller_fields(fact: WideFact, name: str, design: Answers) -> 
     fact.derive("controller_beside_hosts", peers.beside_hosts, "product")
     fact.derive("controllers_share_a_site", peers.several_here, "product", count, "deployment")
     fact.derive("neighbour_has_partner", peers.neighbour_has_partner, "product")
+    fact.derive("neighbour_has_one_outside", peers.neighbour_has_one_outside, "product")
     wish, served = subject["wishes.second_copy"], peers.neighbour_has_partner
     if wish.value == "application" and served in ("yes", UNKNOWN):
         # The neighbour's partner is the copy that is wished for.
@@ -142,6 +145,7 @@ def domain_controller_count_and_spread(workload: str, design: Answers) -> Peers:
             [three_valued_equals(other["product"].value, CONTROLLER) for other in neighbours]
         ),
         served,
+        three_valued_or([*map(_has_controller_outside, neighbours)]),
     )
     # none of it holds for a workload that may turn out to be no controller
     return Peers(
@@ -209,6 +213,13 @@ def _has_remote_partner(workload: Mapping[str, Answer], design: Answers) -> str:
     links = (link for link in design.links if ends.issuperset(link.between))
     connected = (str(link.answers.get("connected", "yes")) for link in links)
     return three_valued_and([*tests, has_site, *connected])
+
+
+def _has_controller_outside(workload: Mapping[str, Answer]) -> str:
+    needed = {"product": CONTROLLER, "directory.outside": "yes"}
+    return three_valued_and(
+        [three_valued_equals(workload[key].value, value) for key, value in needed.items()]
+    )
 
 
 def _has_no_copy_site(workload: Mapping[str, Answer]) -> str:

@@ -27,9 +27,10 @@ _HOUR_S, _DAY_S = 3600, 86400
 _NEW_HOST = ("backup_host_hours", "tolerated_outage")
 _MIN_NODES = 2
 """Machines of a cluster whose number is left to the design."""
+_CONTROLLERS_OF_OTHER_WORKLOADS = ("controller_at_another_site", "neighbour_has_one_outside")
 _OTHER_CONTROLLERS = (
     "directory_outside",
-    "controller_at_another_site",
+    *_CONTROLLERS_OF_OTHER_WORKLOADS,
     "controller_beside_hosts",
     "deployment",
     "survive_site",
@@ -150,18 +151,19 @@ def support_fact_holds_without_assumptions(looked_up: Fact, fact: WideFact) -> b
 def _set_controller_outside_field(fact: WideFact) -> None:
     """Set whether some domain controller runs without the site's host cluster.
 
-    That is so if the answer says so, or if another site has a controller. Multi-master controllers
-    that survive the loss of the site have one at the other site.
+    That is so if the answer of any controller of the site says so, or if another site has one.
+    Multi-master controllers that survive the loss of the site have one at the other site.
     """
     values, stated = fact.values, fact.origins["directory_outside"]
-    elsewhere = str(values["controller_at_another_site"])
-    if values["controller_beside_hosts"] == "yes":
-        fact.derive("controller_outside", "yes", "controller_beside_hosts")
-        return
+    for field in ("controller_beside_hosts", "neighbour_has_one_outside"):
+        if values[field] == "yes":
+            fact.derive("controller_outside", "yes", field)
+            return
+    elsewhere = three_valued_or([str(values[field]) for field in _CONTROLLERS_OF_OTHER_WORKLOADS])
     if stated.value == NOT_APPLICABLE or stated.origin == GIVEN:
         outcome = stated.value if stated.value != "no" else elsewhere
         fact.derive(
-            "controller_outside", outcome, "directory_outside", "controller_at_another_site"
+            "controller_outside", outcome, "directory_outside", *_CONTROLLERS_OF_OTHER_WORKLOADS
         )
         return
     copied = [

@@ -176,12 +176,6 @@ def missed_in(advice):
     return {identity(row) for row in rows if row.status.is_not_met_or_at_risk}
 
 
-def is_lighter_later(advice, row):
-    """Whether the whole plan lowers what a site or link has to carry."""
-    final = (other for other in assessment_of(plan_of(advice).after).rows if other.key == row.key)
-    return not row.workload and any((other.required or 0) < (row.required or 0) for other in final)
-
-
 def identity(row):
     return (row.workload, row.event, row.measure) if row.workload else row.key
 
@@ -205,10 +199,7 @@ def test_a_cure_is_honest(seed):
                 continue  # the second site and its line are now part of the first
             assert_facts_stay(text, saved)
             missed = missed_in(after_choosing(advice, remedy))
-            for row in remedy.rows:
-                # A part is not bought for a load that a later step removes.
-                left = missed_in(plan_of(advice).after) if is_lighter_later(advice, row) else missed
-                assert identity(row) not in left
+            assert missed.isdisjoint(map(identity, remedy.rows))
             for later in decisions[place + 1 :]:
                 # A later step may also be for a miss that only a step between them raises.
                 rows = {identity(row) for own in later for row in own.rows} & missed_in(advice)
