@@ -63,6 +63,14 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
         yield Choice(WITHDRAW, is_recommended=True, withdraws=numbered.id)
         return
     is_outdated = bool(recorded and recorded.is_outdated)
+    yield from _taken_choice_and_others(advice, numbered, taken, is_outdated=is_outdated)
+
+
+def _taken_choice_and_others(
+    advice: Advice, numbered: NumberedDecision, taken: Choice, *, is_outdated: bool
+) -> Iterator[Choice]:
+    """Yield the taken choice, advised like its twin among the options, and then the others."""
+    is_fix = numbered.decision.topic in CURED_TOPICS
     lost = _targets_of_unknown_earlier_value(advice, numbered)
     is_searched = (
         not is_fix or numbered.is_asked_for or is_outdated or _is_within_budget(advice, numbered)

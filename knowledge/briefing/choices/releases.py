@@ -98,6 +98,14 @@ def _guests_that_fit(advice: Advice, changed: _Answers) -> Iterator[Edit]:
             if is_supported_and_not_near_end(release, advice.as_of)
             if all(is_guest_supported_on_host(release, host) for host in hosts)
         ] or [str(wanted)]
+    yield from _newest_for_product(advice, changed, options)
+
+
+def _newest_for_product(
+    advice: Advice, changed: _Answers, options: dict[Point, list[str]]
+) -> Iterator[Edit]:
+    """Yield the first release of each list on which the product runs, or else the last."""
+    blueprint, options = blueprint_of(advice), dict(options)
     # The rules know which product runs on which release. One trial asks them for all systems.
     while any(
         len(releases) > 1 and blueprint.workloads[point.label].product != "other"
@@ -110,9 +118,12 @@ def _guests_that_fit(advice: Advice, changed: _Answers) -> Iterator[Edit]:
             for obstacle in obstacles_to_design(trial)
             if obstacle.option == _NOT_FOR_PRODUCT
         }
-        too_new = [point for point in options if point.label in refused and options[point][1:]]
-        if not too_new:
+        older = {
+            point: releases[1:]
+            for point, releases in options.items()
+            if point.label in refused and len(releases) > 1
+        }
+        if not older:
             break
-        for point in too_new:
-            del options[point][0]
+        options |= older
     yield from ((point, releases[0]) for point, releases in options.items())

@@ -134,11 +134,7 @@ def with_coverage(reply: Reply, advice: Advice, decision: Refused | Missed) -> R
         today, lambda one: one.source in rows or (one.is_obstacle and one.problem in problems)
     )
     if decision.raised_in:
-        later = diagnosed(decision.raised_in, causes_of(decision.raised_in))
-        for _, found in later:  # what merely follows from the cause goes with it
-            if all(one.problem in problems for one in found if one.shows_cause):
-                problems.update(one.problem for one in found)
-        hidden, left_later = _divided(later, lambda one: one.problem in problems)
+        hidden, left_later = _divided_by_problems(decision.raised_in, problems)
         told = {*map(_requirement_and_cause, (*chosen, *left))}
         chosen += (one for one in hidden if _requirement_and_cause(one) not in told)
         left += left_later
@@ -150,6 +146,17 @@ def with_coverage(reply: Reply, advice: Advice, decision: Refused | Missed) -> R
         covers=tuple(sorted(stored, key=partial(_place_in_file, main))),
         covered_vms=tuple(sorted({name for one in chosen for name in one.vm_names})),
     )
+
+
+def _divided_by_problems(
+    advice: Advice, problems: Iterable[Hashable]
+) -> tuple[list[Symptom], list[Symptom]]:
+    """Return the symptoms of some problems with what follows from them, and the related others."""
+    causes, chosen = diagnosed(advice, causes_of(advice)), set(problems)
+    for _, symptoms in causes:
+        if all(symptom.problem in chosen for symptom in symptoms if symptom.shows_cause):
+            chosen.update(symptom.problem for symptom in symptoms)
+    return _divided(causes, lambda symptom: symptom.problem in chosen)
 
 
 def _divided(

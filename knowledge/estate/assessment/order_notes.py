@@ -153,7 +153,17 @@ def _belongs_in_owned_note(part: Part) -> bool:
 
 
 def _special_equipment_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
-    """Yield notes on GPUs, file and USB servers, load balancers, attached storage, third copies."""
+    """Yield the notes on parts, attached storage and third copies."""
+    yield from _part_notes(blueprint, site)
+    if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
+        yield _order_note("attached")
+    third = {vm.workload for vm in blueprint.machines_at(site) if vm.role is Role.EXTENDED}
+    if third:
+        yield _order_note("extended", names="\n".join(sorted(third)))
+
+
+def _part_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
+    """Yield notes on GPUs, small servers, file and USB servers, and load balancers."""
     for part in blueprint.parts_used_by_site(site):
         names = "\n".join(part.workloads)
         if part.kind is PartKind.GPU:
@@ -174,11 +184,6 @@ def _special_equipment_notes(blueprint: Blueprint, site: str) -> Iterator[Note]:
                 yield _order_note("round-robin", CLIENT_ACCESS, names="\n".join(brokers))
         elif part.kind is PartKind.USB_SERVER:
             yield _order_note("usb-server", _USB_SERVER, names=names)
-    if any(cluster.storage.attached for cluster in blueprint.clusters_at(site)):
-        yield _order_note("attached")
-    third = {vm.workload for vm in blueprint.machines_at(site) if vm.role is Role.EXTENDED}
-    if third:
-        yield _order_note("extended", names="\n".join(sorted(third)))
 
 
 def _small_server_notes(server: Part) -> Iterator[Note]:

@@ -61,13 +61,16 @@ def build_guest_group(
     if copy and not copy.is_on_another_cluster:
         members, remote = members + remote, 0
     # Every member of a DAG votes. Elsewhere a second site votes only if it can win.
-    neutral = witness is not None and witness.location is Location.THIRD
-    can_win = copy is not None and copy.automatic and neutral and remote >= members
+    can_win = remote >= members and _fails_over_with_neutral_witness(copy, witness)
     # The second site never gets more votes than the first, or its loss would stop both.
     remote_votes = remote if kind == "dag" else members if can_win else 0
     return GuestGroup(
         kind, members, members, remote_votes, witness, refuses_stated_witness=is_refused
     )
+
+
+def _fails_over_with_neutral_witness(copy: Copy | None, witness: Witness | None) -> bool:
+    return bool(copy and copy.automatic and witness and witness.location is Location.THIRD)
 
 
 def is_group_on_linux(kind: str, guest_system: str) -> bool:

@@ -86,21 +86,10 @@ def build_member_machines(reader: Reader, cluster: Cluster) -> list[Machine]:
         if guest == "other" and "unsupported-guest" in listed.obstacles:
             guest = UNLISTED
         machine = member(number, listed.name, size=size, guest_system=guest, doubts=listed.doubts)
-        if cluster.existing and not listed.power:
-            unclustered = (
-                bool(listed.clustered) and reader.answer_value(ROLE_WISH) not in RESTARTING
-            )
-            host = "" if reader.answer_value(PARTNER_HOSTS) == DIFFERENT_HOSTS else listed.host
-            machine = replace(machine, host=host, unclustered=unclustered)
-        if listed.power and reader.answer_value("product") == CONTROLLER:
-            machine = replace(machine, is_stopped_controller=True)
-        members.append(machine)
+        members.append(_with_listed_state(reader, cluster, machine, listed))
     stated = 0 if members else _existing_machine_count(reader)
     size = _largest_size_per_resource(members) if members else usual
-    least, most = _min_and_max_member_count(reader, layers, len(members))
-    stopped = sum(vm.is_stopped_controller for vm in members)
-    if 0 < stopped < len(members) and "nothing" not in layers and _is_count_open(reader):
-        least, most = least + stopped, most + stopped  # a partner has to be one that runs
+    least, most = _member_counts_with_running_partner(reader, layers, members)
     for number in range(len(members) + 1, most + 1):
         origin = Origin.GIVEN if number <= stated else Origin.PROPOSED
         members.append(member(number, "", size=size, origin=origin, certain=number <= least))
@@ -113,6 +102,31 @@ def build_member_machines(reader: Reader, cluster: Cluster) -> list[Machine]:
     if cluster.existing and reader.answer_value(ROLE_WISH) == "nothing":
         return [replace(vm, unclustered=True) for vm in members]
     return members
+
+
+def _member_counts_with_running_partner(
+    reader: Reader, layers: Sequence[str], listed: Sequence[Machine]
+) -> tuple[int, int]:
+    """Return the fewest and the most members. A controller that is switched off is no partner."""
+    least, most = _min_and_max_member_count(reader, layers, len(listed))
+    stopped = sum(vm.is_stopped_controller for vm in listed)
+    if 0 < stopped < len(listed) and "nothing" not in layers and _is_count_open(reader):
+        return least + stopped, most + stopped
+    return least, most
+
+
+def _with_listed_state(
+    reader: Reader, cluster: Cluster, machine: Machine, listed: ListedMachine
+) -> Machine:
+    """Return a VM with where it runs today, or as a domain controller that is switched off."""
+    if listed.power:
+        is_controller = reader.answer_value("product") == CONTROLLER
+        return replace(machine, is_stopped_controller=True) if is_controller else machine
+    if not cluster.existing:
+        return machine
+    unclustered = bool(listed.clustered) and reader.answer_value(ROLE_WISH) not in RESTARTING
+    host = "" if reader.answer_value(PARTNER_HOSTS) == DIFFERENT_HOSTS else listed.host
+    return replace(machine, host=host, unclustered=unclustered)
 
 
 def _is_count_open(reader: Reader) -> bool:

@@ -79,11 +79,12 @@ class PlanRow:
         Caveats are the last to go.
         """
         causes = self.causes[: count_fitting_in_cell(_with_footnotes(self.causes), self.language)]
-        told = [self.mark, *self.concessions, *self.actions]
+        sentences = [*self.concessions, *self.actions]
+        told = [self.mark, *sentences]
         caveats = _with_footnotes(self.caveats)
         if count_fitting_in_cell([*told, *caveats], self.language) == len(told) + len(caveats):
             return replace(self, causes=causes)
-        first, *others = told[1:] or [""]
+        first, *others = sentences or [""]
         count = count_fitting_in_cell(
             [self.mark + first, pointer, *caveats, *others], self.language
         )

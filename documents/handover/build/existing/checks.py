@@ -41,6 +41,11 @@ def only_checks(entry: Entry) -> bool:
         return False
     if entry.slot in (*HOST_SLOTS, *CLUSTER_SLOTS) or entry.ids & _OF_THE_HOSTS:
         return True
+    return _guests_and_copies_exist(entry)
+
+
+def _guests_and_copies_exist(entry: Entry) -> bool:
+    cluster, blueprint = entry.cluster, entry.cluster.blueprint
     is_migrating = blueprint.terms.for_site(cluster.site).migrating
     if entry.key == "added-machines":
         return not (is_migrating or any(vm.is_added_by_design for vm in cluster.running_machines))

@@ -233,6 +233,19 @@ class _Changes:
             if self.hosts[cluster].is_clustered_today:
                 yield upgrades.functional_level_step(cluster, upgrade, is_last=upgrade == whole[-1])
 
+    def _take_preparations(self, cluster: ClusterValues, *, is_upgraded: bool) -> tuple[Noted, ...]:
+        """Return the tasks that come before the first host of a cluster is touched."""
+        hosts = self.hosts[cluster]
+        before = self._take_tasks(cluster, _FOR_NEW_PORTS) if hosts.alters_networks else ()
+        if hosts.is_clustered_today:
+            before += self._take_tasks(cluster, ["check-live-migration"])
+        if is_upgraded:
+            unfit = () if hosts.is_clustered_today else ("rolling-upgrade-1-prepare", "roll-by-vmm")
+            before += self._take_tasks(
+                cluster, [one for one in _FOR_A_NEW_RELEASE if one not in unfit]
+            )
+        return before
+
     def _visit(
         self, cluster: ClusterValues, upgrade: Round | None, *, is_first: bool
     ) -> Iterator[Entry]:
@@ -240,14 +253,7 @@ class _Changes:
         gains_gpu = any(one.cluster is cluster and one.key == PartKind.GPU for one in self.rest)
         if not (upgrade or hosts.changes or hosts.is_formed or connects_storage or gains_gpu):
             return
-        before = self._take_tasks(cluster, _FOR_NEW_PORTS) if hosts.alters_networks else ()
-        if hosts.is_clustered_today:
-            before += self._take_tasks(cluster, ["check-live-migration"])
-        if upgrade:
-            unfit = () if hosts.is_clustered_today else ("rolling-upgrade-1-prepare", "roll-by-vmm")
-            before += self._take_tasks(
-                cluster, [one for one in _FOR_A_NEW_RELEASE if one not in unfit]
-            )
+        before = self._take_preparations(cluster, is_upgraded=upgrade is not None)
         fittings = [*_FITTED_IN_HOSTS, *(["dsm"] if connects_storage else [])]
         entry = HostVisit(
             cluster=cluster,
