@@ -10,6 +10,8 @@ from knowledge.briefing.answers.choosing import design_with_plan
 from knowledge.briefing.answers.findings import State
 from knowledge.briefing.assumptions import assumptions_for
 from knowledge.estate.blueprint.parts import Ownership, PartKind
+from knowledge.reasoning.advisor import advise
+from knowledge.text.search.customer_decisions import customer_decision_texts
 from knowledge.text.search.plan import finding_rows
 from tests.support.jobs.findings import assert_findings_stay
 from tests.support.jobs.plans import reopened
@@ -239,3 +241,62 @@ def test_the_second_exchange_server_and_the_alternate_witness_have_their_reasons
     text = report(assess(design_of("host_release: 2025", mail, APP, other_site=colo)), "en")
     assert "would move all mailboxes across the WAN link" in text
     assert "an alternate witness at Colo" in text
+
+
+@pytest.mark.sweep
+def test_a_size_for_a_lighter_load_follows_the_change_that_lightens_it():
+    """Only the RPO of 0 gives Drawings a second file server, whose disks need room."""
+    design = parse("""
+        schema: 1
+        sites:
+        - {name: Mill, host_release: 2025, host_count: 2, host_memory: 256, host_cores: 32,
+           shared_storage: {iscsi: yes}, volume_gb: 1500, local_controller: outside}
+        - {name: Colo, role: dr, host_release: 2025, local_controller: outside}
+        links: [{between: [Mill, Colo], round_trip: more, replica_mbps: 5}]
+        workloads:
+        - {name: Files, site: Mill, product: file-server, processors: 2, memory: 16, disk_gb: 1000,
+           tolerated: {outage: 5 min}, disaster: {loss: 1 h, outage: 4 h}}
+        - {name: Drawings, site: Mill, product: file-server, processors: 4, memory: 16,
+           disk_gb: 100, tolerated: {outage: 5 min}, disaster: {loss: 0, outage: 4 h}}
+    """).design
+    rows = finding_rows(assess(design).advice, "en")
+    (relaxed,), (disk,) = (
+        [row for row in rows if row.change.startswith(words)] for words in ("Relax", "Disk space")
+    )
+    assert relaxed.numbered.number < disk.numbered.number
+    assert relaxed.problem.startswith("When Mill is lost, Drawings")
+    assert "disk space" not in relaxed.problem
+    needed, ordered = re.search(
+        r"needs ([\d,]+) GB.*→ ([\d,]+) GB", disk.problem + disk.change
+    ).groups()
+    assert int(needed.replace(",", "")) <= int(ordered.replace(",", ""))
+    alone = assess(choose(design, disk.numbered.id, "cure")).assessment
+    assert all(row.status.is_met for row in alone.rows if row.measure == "disk")
+
+
+def test_a_fix_is_not_blamed_for_what_it_brings_to_light():
+    """Without a witness the cluster stops, which hides the lack of memory and the lone array."""
+    site = f"{HOSTS}, host_count: 2, volume_gb: 8000, shared_storage: {{iscsi: yes}}"
+    large = "name: App, product: other, instances: 3, processors: 4, memory: 96, disk_gb: 300"
+    design = design_of(
+        f"{site}, wishes: {{witness: nothing}}, local_controller: outside",
+        f"{large}, tolerated: {{outage: 15 min}}",
+    )
+    witness, memory, *_ = customer_decision_texts(assess(design).advice, "en")
+    assert witness.choices[0].consequence == "This removes the problem."
+    assert not any("New risk" in choice.consequence for choice in witness.choices)
+    assert memory.choices[0].consequence.startswith("Host failure: automatic restart")
+
+
+def test_without_proposals_an_option_has_only_its_own_effect():
+    design = design_of(
+        "host_release: 2022, host_count: 2, witness: {two_places: yes},"
+        " places: {replication: storage-replica}, shared_storage: {fc-san: no}",
+        f"{APP}, wishes: {{second_copy: stretched-cluster}}",
+    )
+    texts = customer_decision_texts(advise(design, "2027-01-03"), "en")
+    (backup,) = (text for text in texts if text.numbered.decision.topic == "site-loss")
+    assert "off-site storage" in backup.choices[0].order
+    assert not any(
+        "iSCSI" in choice.effect or "switch" in choice.effect for choice in backup.choices
+    )

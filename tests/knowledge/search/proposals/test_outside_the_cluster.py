@@ -126,6 +126,15 @@ def test_a_second_site_with_room_gets_the_controller(main, second, added, has_se
     assert assessment_of(advice).status == "met"
 
 
+@pytest.mark.parametrize("speaker", ["ad", "app"])
+@pytest.mark.parametrize(("outside", "warns"), [("yes", False), ("no", True)])
+def test_a_controller_outside_counts_for_all_controllers_of_its_site(speaker, outside, warns):
+    answers = {"ad": {}, "app": {"product": "ad-domain-controller"}}
+    answers[speaker]["directory.outside"] = outside
+    advice = firm(apps=2, main=S2D, **answers)
+    assert (INSIDE in findings(advice)) == warns
+
+
 def test_the_witness_of_a_dag_is_not_on_the_controller_itself():
     dag = {"product": "exchange", "deployment": "dag"}
     assert devices(firm(apps=2, main=S2D, app=dag)) == [
