@@ -405,14 +405,15 @@ def _risk_differences(
     for key in dict.fromkeys(key for column in columns for key in column):
         risks = [column.get(key) for column in columns]
         concerned = [frozenset(risk.affected_names if risk else ()) for risk in risks]
+        firm = [bool(risk and not risk.is_only_possible) for risk in risks]
         values = tuple(
             Value(
                 risk,
-                is_changed=names != concerned[0],
-                is_worse=not names <= concerned[0],
+                is_changed=names != concerned[0] or is_firm != firm[0],
+                is_worse=not names <= concerned[0] or is_firm > firm[0],
                 still_stopped=_stopped_elsewhere(advice, risks[0], names),
             )
-            for advice, risk, names in zip(results, risks, concerned, strict=True)
+            for advice, risk, names, is_firm in zip(results, risks, concerned, firm, strict=True)
         )
         by_kind.setdefault(next(filter(None, risks)).kind, []).append(values)
     for lines in by_kind.values():

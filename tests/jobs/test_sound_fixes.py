@@ -42,6 +42,22 @@ def test_a_risk_is_gone_only_if_its_failure_is_survived(choice, told):
     assert_dialog_has_changed_risks(preview)
 
 
+def test_the_dialog_tells_that_a_possible_risk_becomes_certain_and_the_reverse():
+    site = MAIN | CLUSTER | {"wishes": {"network_pattern": "storage-apart"}}
+    apps = [system("Apps", "other", 4, 16, 200, tolerated={"outage": "15 min"})]
+    possible, certain = (
+        assess(design_of([site | {"adapters": adapters}], apps)).advice
+        for adapters in ("unknown", 2)
+    )
+    for earlier, later in ((possible, certain), (certain, possible)):
+        preview = preview_change(earlier, later)
+        lines = preview_lines_by_section_title(preview, "en")["Risks"]
+        (line,) = (line for line in lines if line.label == "Too few network adapters")
+        assert ("possible" in line.entries[-1].text) == (later is possible)
+        assert line.entries[-1].is_worse == (later is certain)
+        assert_dialog_has_changed_risks(preview)
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("exists", [True, False])
 def test_no_fix_dissolves_an_existing_cluster(exists):

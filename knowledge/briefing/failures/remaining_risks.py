@@ -29,6 +29,11 @@ class RemainingRisk:
     cause: LocalBackups | SinglePoint | Risk | None = None
 
     @property
+    def is_only_possible(self) -> bool:
+        """Whether the risk depends on an answer that is missing."""
+        return isinstance(self.cause, Risk) and not self.cause.has_firm_finding
+
+    @property
     def is_grave(self) -> bool:
         """Whether the risk is certain, and for the customer to weigh rather than the engineer."""
         if not isinstance(self.cause, Risk):

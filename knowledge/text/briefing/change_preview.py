@@ -233,17 +233,21 @@ class _PreviewLineWriter:
 
     def risk_line(self, line: PreviewDifference[None, RemainingRisk]) -> WordedLine:
         results: Sequence[Advice] = self._preview.compared_advices
-        title = next(
-            remaining_risk_title(advice, value.value, self._language)
-            for advice, value in zip(results, line.values, strict=True)
-            if value.value
+        pairs = zip(results, (value.value for value in line.values), strict=True)
+        advice, firmest = min(
+            ((advice, risk) for advice, risk in pairs if risk),
+            key=lambda pair: pair[1].is_only_possible,
         )
+        title = remaining_risk_title(advice, firmest, self._language)
 
         def affected_subjects_text(blueprint: Blueprint, risk: RemainingRisk) -> str:
             whom = display_name_for_subjects(
                 blueprint, risk.affected_names, self._language, risk.subject
             )
-            return self._change_phrase("risk.applies", who=whom)
+            text = self._change_phrase("risk.applies", who=whom)
+            if risk.is_only_possible and not firmest.is_only_possible:
+                return phrase("rationale.risk.not-ruled-out", self._language, what=text)
+            return text
 
         cells = self._cell_for_each_result(
             line.values, affected_subjects_text, self._change_phrase("risk.none")

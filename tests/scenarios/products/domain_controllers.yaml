@@ -32,6 +32,35 @@
     severities:
       all-controllers-inside of DC: warning
 
+- name: A controller in Azure takes that warning away, and declining one does not.
+  covers: [controller-outside-the-platform]
+  design: |
+    sites:
+      - {name: With, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}, offsite: {azure: yes, controller: yes}}
+      - {name: Without, host_release: 2022, host_count: 3, host_trust: same-domain, shared_storage: {fc-san: yes}, offsite: {azure: yes, controller: no}}
+    links:
+      - {between: [With, Without], trust: untrusted}
+    workloads:
+      - {name: DC1, site: With, product: ad-domain-controller, directory: {outside: no}, wishes: {host_layer: restart-and-live-migration}}
+      - {name: DC2, site: Without, product: ad-domain-controller, directory: {outside: no}, wishes: {host_layer: restart-and-live-migration}}
+  expect:
+    findings: [all-controllers-inside of DC2]
+    absent_findings: [all-controllers-inside of DC1]
+    severities:
+      all-controllers-inside of DC2: warning
+
+- name: A controller outside that one group specifies serves the other group of the site too.
+  covers: [dc-several-controllers]
+  design: |
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: DC1, site: Main, product: ad-domain-controller, directory: {outside: yes}}
+      - {name: DC2, site: Main, product: ad-domain-controller}
+  expect:
+    decisions: {host_layer of DC2: restart-and-live-migration}
+    absent_findings: [all-controllers-inside of DC1, all-controllers-inside of DC2]
+
 - name: A physical controller beside it takes the warning away in either release.
   covers: [dc-several-controllers]
   design: |

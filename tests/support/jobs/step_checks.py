@@ -114,6 +114,7 @@ def assert_only_renamed(before, after, known=(None, None)):
 def assert_dialog_has_changed_risks(preview):
     """The overview's risks, changed as the dialog says, are the overview's risks afterwards."""
     unconfirmed = phrase("rationale.risk.unconfirmed", "en", what="")
+    possible = phrase("rationale.risk.not-ruled-out", "en", what="")
     told, resulting = (
         {title.replace(unconfirmed, "") for title in remaining_risk_titles(advice, "en")}
         for advice in (preview.before, preview.after)
@@ -124,7 +125,10 @@ def assert_dialog_has_changed_risks(preview):
         was, now = risk.values[0].value, risk.values[-1].value
         is_over = not now and (not was or is_survived(preview.after, was))
         assert (line.entries[-1].text == "no") == is_over, f"the dialog misreports {line.label}"
-        (present if now else gone).add(line.label.replace(unconfirmed, ""))
+        title = line.label.replace(unconfirmed, "")
+        gone |= {title, title + possible}
+        if now:
+            present.add(title + possible if possible in line.entries[-1].text else title)
     told = (told - gone) | present
     assert told == resulting, f"the dialog misreports the risks {told ^ resulting}"
 
