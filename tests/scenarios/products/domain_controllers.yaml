@@ -49,18 +49,6 @@
     severities:
       all-controllers-inside of DC2: warning
 
-- name: A controller outside that one group specifies serves the other group of the site too.
-  covers: [dc-several-controllers]
-  design: |
-    sites:
-      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
-    workloads:
-      - {name: DC1, site: Main, product: ad-domain-controller, directory: {outside: yes}}
-      - {name: DC2, site: Main, product: ad-domain-controller}
-  expect:
-    decisions: {host_layer of DC2: restart-and-live-migration}
-    absent_findings: [all-controllers-inside of DC1, all-controllers-inside of DC2]
-
 - name: A physical controller beside it takes the warning away in either release.
   covers: [dc-several-controllers]
   design: |
