@@ -22,6 +22,8 @@ from knowledge.search.proposals.open_points import with_proposed_answers
 from knowledge.search.proposals.variants import with_variant
 from screens.session.design_edits import Place, with_site_or_workload_renamed
 from tests.support.designs.existing_office import NO_WITNESS, ONE_PATH, office
+from tests.support.jobs.findings import findings_told
+from tests.support.jobs.signing import signed_and_reopened
 from tests.support.jobs.step_checks import (
     assert_all_changes_delivered,
     assert_only_signed,
@@ -224,3 +226,20 @@ def test_a_fix_keeps_a_signed_part_that_only_an_earlier_advisor_proposed(draft):
     assert_all_changes_delivered(advice_after_all_changes(signed), applied)
     (cluster,) = blueprint_of(reopened(applied)).clusters_at("Main")
     assert cluster.host.memory_gb == 112
+
+
+@pytest.mark.sweep
+def test_signing_an_applied_plan_changes_no_row_whose_fix_moved_a_proposal():
+    """On the old release Files gets a guest cluster, which the signature rules out."""
+    site = MAIN | {
+        "host_release": "2012R2",
+        "host_installed_memory": 64,
+        "witness": {"azure": False},
+    }
+    files = {"name": "Files", "product": "file-server", **SIZE, "memory": 80}
+    files["disaster"] = {"outage": "4 h", "loss": 0}
+    link = {"between": ["Main", "DR"], "round_trip": "more"}
+    draft = fresh_advice(design_of([site, RECOVERY], [files], [link]))
+    applied = fresh_advice(design_with_plan(draft))
+    assert assessment_of(applied).status.is_met
+    assert findings_told(fresh_advice(signed_and_reopened(applied))) == findings_told(applied)

@@ -27,7 +27,7 @@ from knowledge.briefing.plan.leaving_out import advice_without_records, causes_r
 from knowledge.briefing.plan.net_changes import is_as_good, with_smaller_sizes
 from knowledge.briefing.plan.planning import plan_of
 from knowledge.search.lasting_results import cached_until_accepting
-from knowledge.search.proposals.variants import draft_of
+from knowledge.search.proposals.variants import advice_read_by_signer, draft_of
 
 
 @dataclass(frozen=True)
@@ -61,8 +61,10 @@ def taken_fixes(advice: Advice) -> Mapping[str, TakenFix]:
 def advice_as_found(advice: Advice) -> Advice:
     """Return the advice on the design before any row of the plan was taken."""
     keys = [*_ids_of_improvements(advice), *_with_replaced(advice, _ids_of_fixes(advice))]
+    if not keys:
+        return draft_of(advice)
     return cached_until_accepting(
-        advice, "as found", lambda: advice_without_records(draft_of(advice), keys)
+        advice, "as found", lambda: advice_without_records(advice_read_by_signer(advice), keys)
     )
 
 
@@ -99,12 +101,12 @@ def _judge_taken_fixes(advice: Advice) -> Iterator[tuple[str, TakenFix]]:
     plan, replies = plan_of(advice), advice.design.own_words.replies
     # An improvement is optional, so it makes no required fix needless.
     whole = advice_without_records(
-        draft_of(plan.after if plan else advice), _ids_of_improvements(advice)
+        advice_read_by_signer(plan.after if plan else advice), _ids_of_improvements(advice)
     )
     needless: list[str] = []
     for key in keys:
         is_final = design_agrees_with(whole.design, replies[key])
-        after = whole if is_final else draft_of(advice)
+        after = whole if is_final else advice_read_by_signer(advice)
         before = advice_without_records(after, _with_replaced(advice, [key]))
         causes = causes_removed(before, after)
         change = net_change(before, after, causes)

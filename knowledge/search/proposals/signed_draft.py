@@ -50,12 +50,16 @@ class Drafts(NamedTuple):
         return True
 
 
+def was_signed_with_fault(version: Design) -> bool:
+    """Tell whether the last signature of a design records a missed requirement."""
+    return any(
+        result.startswith(MISSED) for last in version.signed[-1:] for _, result in last.assessed
+    )
+
+
 def drafts_of(version: Design) -> Drafts | None:
-    """Return None unless a design was signed with a fault, and only choices were taken since."""
-    stored = binding_signed_design(version)
-    if stored is None or not any(
-        result.startswith(MISSED) for _, result in version.signed[-1].assessed
-    ):
+    """Return None unless a design was signed, and only choices were taken since."""
+    if (stored := binding_signed_design(version)) is None:
         return None
     signed = _without_choices_since_signing(version)
     if (proposed := signed_proposal(signed)) is None:

@@ -34,7 +34,7 @@ from knowledge.search.proposals.near_sites import (
 from knowledge.search.proposals.open_points import Proposed, with_proposed_answers
 from knowledge.search.proposals.ranking import count_shortfalls
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
-from knowledge.search.proposals.signed_draft import drafts_of
+from knowledge.search.proposals.signed_draft import drafts_of, was_signed_with_fault
 from knowledge.search.proposals.signed_proposal import (
     design_before_signing,
     signed_proposal,
@@ -72,7 +72,7 @@ __all__ = [
 ]
 _PROPOSAL, _RANKING, _TRIED = "proposal", "ranking", "advices of the search"
 _APART = "advice with the sites apart"
-_DRAFT = "advice on the draft"
+_DRAFT, _UNSIGNED = "advice on the draft", "advice that the signer read"
 
 
 @dataclass(frozen=True)
@@ -392,6 +392,23 @@ def draft_of(advice: Advice) -> Advice:
     return draft_of(draft) if draft and is_same else advice
 
 
+def advice_read_by_signer(advice: Advice) -> Advice:
+    """Return the draft of a version, also of a sound one; the advice itself if it was edited.
+
+    A fix that is left out there frees the proposals that a signature would hold.
+    """
+    draft = draft_of(advice)
+    if not draft.design.signed:
+        return draft
+    unsigned = draft.once(
+        _UNSIGNED,
+        lambda: _advice_without_signature(stated_design(draft), draft.as_of, draft),
+    )
+    return (
+        advice_read_by_signer(unsigned) if unsigned and _is_same_result(draft, unsigned) else draft
+    )
+
+
 def as_version_of(trial: Advice, advice: Advice) -> Advice:
     """Return a trial that began at the draft of an advice, with today's signatures and prices."""
     draft = draft_of(advice)
@@ -401,6 +418,11 @@ def as_version_of(trial: Advice, advice: Advice) -> Advice:
 
 
 def _advice_on_draft(design: Design, as_of: str, before: Advice | None) -> Advice | None:
+    is_faulty = was_signed_with_fault(design)
+    return _advice_without_signature(design, as_of, before) if is_faulty else None
+
+
+def _advice_without_signature(design: Design, as_of: str, before: Advice | None) -> Advice | None:
     if (drafts := drafts_of(design)) is None:
         return None
     advices = (recommended(draft, as_of, before) for draft in drafts.designs)
