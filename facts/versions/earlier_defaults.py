@@ -7,6 +7,7 @@ part that 1.7 ordered by itself has no answer, so these designs keep the earlier
 from __future__ import annotations
 
 from facts.design import Design
+from facts.question_bank import Value
 from facts.sections.own_words import ACCEPTED, Reply, topic_of_id
 from facts.sections.prices import Kind
 from facts.versions.signed_versions import binding_signed_site, site_as_last_signed
@@ -33,10 +34,10 @@ def signed_quantity(design: Design, kind: Kind, site: str, of: str = "") -> int:
     return int(count) if count.isdecimal() else 0
 
 
-def signed_local_terabytes(design: Design, site: str) -> int:
-    """Return the signed capacity inside a site's standalone hosts, of all media; 0 if none."""
+def signed_local_terabytes(design: Design, site: str, *, hosts: Value) -> int:
+    """Return the signed capacity inside a site's standalone hosts; 0 for another number of them."""
     signed = site_as_last_signed(design, site)
-    if signed is None:
+    if signed is None or signed.answers.get("host_count", hosts) != hosts:
         return 0
     ordered = dict(design.signed[-1].ordered)
     keys = (f"{Kind.HOST_CAPACITY}/local/{model} {signed.name}" for model in ("", "flash"))

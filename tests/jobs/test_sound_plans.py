@@ -294,3 +294,24 @@ workloads:
     assert changes_of_plan(advice) == [
         {(name, "wishes.replica_interval"): "5-minutes" for name in ("Data", "App")}
     ]
+
+
+@pytest.mark.sweep
+def test_a_purchase_goes_with_the_needless_step_that_built_on_it():
+    """Azure comes first, then the controller's copy in it. The site for Records replaces both."""
+    design = parse("""
+        schema: 1
+        tiers: [{name: All, tolerated: {outage: 4 h}, disaster: {loss: 1 h, outage: 4 h}}]
+        sites:
+        - {name: Hospital, host_release: unknown, witness: {two_places: yes}, s2d: {drives: 2}}
+        workloads:
+        - {name: DC, site: Hospital, product: ad-domain-controller, instances: 2, memory: 4,
+           processors: 2, disk_gb: 80, tier: All}
+        - {name: Records, site: Hospital, product: sql-server, sql_edition: standard, memory: 64,
+           processors: 4, disk_gb: 300, tolerated: {loss: 0, outage: 5 min},
+           disaster: {loss: 0, outage: 15 min}}
+        - {name: Apps, site: Hospital, product: other, instances: 6, memory: 8, processors: 2,
+           disk_gb: 100, tier: All}
+    """).design
+    home, _recovery = after_plan(design).advice.design.sites
+    assert "offsite.azure" not in home.answers

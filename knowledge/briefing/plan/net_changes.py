@@ -40,7 +40,7 @@ Fixes = dict[int, Choice]
 
 
 def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fixes:
-    """Try the plan once without each step and each change, and keep it so if it is as good."""
+    """Try the plan without each step and each change, and keep it so if it is as good."""
     for place in [*fixes]:
         # The last step was added because all others had left its problem.
         shorter = {other: fix for other, fix in fixes.items() if other != place}
@@ -50,8 +50,8 @@ def without_needless_changes(advice: Advice, fixes: Fixes, after: Advice) -> Fix
             and not is_free
             and (trial := _trial_if_as_good(advice, shorter, after, shortened=fixes[place]))
         ):
-            fixes, after = shorter, trial
-            continue
+            # An earlier step may have been kept only because this one built on it.
+            return without_needless_changes(advice, shorter, trial)
         for points in _separate_changes(fixes[place]):
             fix = _without_answers(fixes[place], points)
             is_left = fix.changes or fix.remedies

@@ -314,7 +314,9 @@ def _build_site(advice: Advice, name: str, role: str, host_prefix: str) -> Site:
             for kind, group in shared_ports_by_network_kind(advice, name).items()
         ),
         outside_controller=answers[LOCAL_CONTROLLER].value in BESIDE_HOSTS,
-        signed_local_tb=signed_local_terabytes(advice.design, name),
+        signed_local_tb=signed_local_terabytes(
+            advice.design, name, hosts=answers["host_count"].value
+        ),
         reaches_azure=states_link_to_azure(advice.design, name),
         hosts_are_controllers=answers["host_roles"].value == "domain-controller",
         hosts_in_several_domains=answers["host_trust"].value in ("trusted", "untrusted"),

@@ -59,6 +59,16 @@ def test_capacity_that_was_signed_by_the_sum_stays_and_is_judged(monkeypatch):
     assert reopened(design_with_plan(result.advice)).status == "met"
 
 
+@pytest.mark.sweep
+def test_a_host_that_is_added_after_signing_gets_room_for_whole_vms():
+    lone, pair = ({"DR": NEW_HOSTS["DR"] | {"host_count": count}} for count in (1, 2))
+    version = signed(assess_file("standalone-disks", lone).advice, "1", AS_OF)
+    draft = assess_file("standalone-disks", pair)
+    result = reopened(replace(draft.advice.design, proposed={}, signed=version.signed))
+    assert not statuses(result, "disk-in-pieces")
+    assert ordered(result, "host-capacity", "DR") * TB / 2 > 14_000 * GIB
+
+
 def test_the_best_distribution_of_disks_lies_within_the_bounds():
     blueprint, rng = assess_file("standalone-disks").assessment.blueprint, random.Random(1)
     files, cluster = blueprint.workloads["Files"], blueprint.clusters_at("DR")[0]
