@@ -1,7 +1,9 @@
 """Checks on the table of findings, for the tests and the random job."""
 
+import re
+
 from knowledge.briefing.answers.findings import State
-from knowledge.briefing.answers.replies import numbered_decisions
+from knowledge.briefing.answers.replies import ids_of_replaced_fixes, numbered_decisions
 from knowledge.briefing.decision_kinds import Unanswered
 from knowledge.text.search.customer_decisions import decision_subject
 from knowledge.text.search.plan import finding_rows
@@ -24,12 +26,20 @@ def assert_findings_stay(draft, applied):
     """Property 11: after Apply all, the rows that were open tell the same, in the same order."""
     was_open = [row.numbered.id for row in finding_rows(draft, "en") if _is_to_take(row)]
     before, after = findings_told(draft), findings_told(applied)
+    for key in was_open:
+        if key in after and ids_of_replaced_fixes(applied.design.own_words, key):
+            # 128 → 192 GB, taken earlier, and 192 → 256 become the one row 128 → 256.
+            before[key], after[key] = (_without_old_size(*told[key]) for told in (before, after))
     assert [(key, after.get(key)) for key in was_open] == [(key, before[key]) for key in was_open]
     assert [key for key in after if key in was_open] == was_open, "the rows changed their order"
     for row in finding_rows(applied, "en"):
         if row.numbered.id in was_open:
             assert row.finding.state is State.TAKEN
             assert not row.revision, f"outdated as soon as it was taken: {row.change}"
+
+
+def _without_old_size(name, problem, change):
+    return name, problem, re.sub(r"[\d,]+ →", "→", change)
 
 
 def _is_to_take(row):
