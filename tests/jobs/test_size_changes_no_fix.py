@@ -51,7 +51,9 @@ def with_vms(design, total):
     ],
 )
 def test_the_twenty_first_system_changes_no_fix(name):
-    smaller, larger = (with_small_systems(faulty(name), total) for total in (20, 21))
+    # With 16 cores, the office's 21st system would be the first that lacks a processor.
+    cores = [("host_cores: 16", "host_cores: 24")] if name == "office" else []
+    smaller, larger = (with_small_systems(faulty(name, *cores), total) for total in (20, 21))
     assert recommended_fixes(smaller) == recommended_fixes(larger) != []
 
 

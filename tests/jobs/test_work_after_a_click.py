@@ -95,7 +95,8 @@ def test_the_page_keeps_its_plan_when_the_customer_is_named():
     ],
 )
 def test_accepting_a_miss_starts_from_the_known_fixes(source, places):
-    advice = assess(distinct(source) if isinstance(source, int) else faulty(source)).advice
+    # A generated design has answers in a form that no file or screen gives, until it is saved.
+    advice = reopened(distinct(source) if isinstance(source, int) else faulty(source)).advice
     first_search = advices_for(lambda: plan_of(advice))
     for place in places:
         step = plan_of(advice).steps[place]
