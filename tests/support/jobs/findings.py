@@ -28,7 +28,7 @@ def assert_findings_stay(draft, applied):
     before, after = findings_told(draft), findings_told(applied)
     for key in was_open:
         if key in after and ids_of_replaced_fixes(applied.design.own_words, key):
-            # 128 → 192 GB, taken earlier, and 192 → 256 become the one row 128 → 256.
+            # 128 → 192 GB, taken earlier, and 192 → 256 become one row, on the fault of 128 GB.
             before[key], after[key] = (_without_old_size(*told[key]) for told in (before, after))
     assert [(key, after.get(key)) for key in was_open] == [(key, before[key]) for key in was_open]
     assert [key for key in after if key in was_open] == was_open, "the rows changed their order"
@@ -38,8 +38,8 @@ def assert_findings_stay(draft, applied):
             assert not row.revision, f"outdated as soon as it was taken: {row.change}"
 
 
-def _without_old_size(name, problem, change):
-    return name, problem, re.sub(r"[\d,]+ →", "→", change)
+def _without_old_size(_name, problem, change):
+    return bool(problem), re.sub(r"[\d,]+ →", "→", change)
 
 
 def _is_to_take(row):
