@@ -30,8 +30,8 @@ FACTS = {
     "machine_backup": "from-host",
 }
 FAULTS = {
-    "en": ("has no quorum witness", "one NIC", "The switch is a single point of failure"),
-    "ja": ("クォーラム監視がない", "NIC 1 枚", "スイッチが単一障害点"),
+    "en": ("has no quorum witness", "one NIC", "are connected to one switch"),
+    "ja": ("クォーラム監視がない", "NIC 1 枚", "スイッチが 1 台しかない"),
 }
 
 
