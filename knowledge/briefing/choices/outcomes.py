@@ -177,9 +177,12 @@ def _main_platform(advice: Advice, site: str) -> list[tuple[bool, str]]:
 def _was_only_hidden(risk: RemainingRisk, before: Advice, after: Advice) -> bool:
     """Tell whether a single point was there before, but a host failure stopped the VMs anyway."""
     rows = briefing_of(before).assessment.rows
-    recoveries = briefing_of(before).recoveries_by_workload(Incident.HOST).values()
+    was, now = (briefing_of(one).recoveries_by_workload(Incident.HOST) for one in (before, after))
+    workloads = briefing_of(before).blueprint.workloads
     was_down = any(row.reason == Cause.NO_ROOM for row in rows) or any(
-        recovery.cell.way.stays_down for recovery in recoveries
+        was[name].cell.way.stays_down and not now[name].cell.way.stays_down
+        for name in was.keys() & now.keys()
+        if workloads[name].site in risk.affected_names
     )
     is_same_platform = set(risk.affected_names).isdisjoint(sites_with_other_platform(before, after))
     return isinstance(risk.cause, SinglePoint) and was_down and is_same_platform
