@@ -10,8 +10,11 @@ from facts.design_file import parse
 from hyperv_ha_advisor import assess, report
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.remaining_risks import NO_BACKUP, remaining_risks
+from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.failures.ways import Incident, Way
+from knowledge.estate.blueprint.model import Event
 from knowledge.estate.blueprint.parts import PartKind
+from knowledge.plan.planning import plan_of
 from knowledge.search.changes import Point, design_with_changes
 from tests.support.jobs.choosing import taken
 from tests.support.jobs.signing import signed_and_reopened
@@ -167,10 +170,10 @@ def test_replicas_hide_no_missing_backup(at_site, of_system, is_lacking):
     assert ("restore from backup (none is included)" in report(result)) == is_lacking
 
 
-def stretched(hosts, places):
+def stretched(hosts, places, **of_system):
     answers = {"host_count": hosts, "shared_storage": {"iscsi": "yes"}, "witness": TWO_BUILDINGS}
     limits = {"outage": "15 min", "loss": "0"}
-    return design_of([site(**answers, places=places)], [system(tolerated=limits)])
+    return design_of([site(**answers, places=places)], [system(tolerated=limits, **of_system)])
 
 
 @pytest.mark.sweep_repeats
@@ -189,6 +192,29 @@ def test_a_restart_over_an_asynchronous_copy_loses_data(hosts, places, loses):
     cell = briefing(stretched(hosts, places)).recoveries_by_workload(Incident.HOST)["App"].cell
     expected = (Way.MANUAL_RESTART, 300, "not-met") if loses else (Way.RESTART, 0, "met")
     assert (cell.way, cell.loss.worst, cell.standing) == expected
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("hosts", "replication", "of_system", "status"),
+    [
+        (2, "storage-replica-asynchronous", {}, "not-met"),
+        (3, "array-asynchronous", {}, "not-met"),
+        (2, "array-asynchronous", {"product": "sql-server", "deployment": "fci"}, "not-met"),
+        (2, "array-asynchronous", {"product": "sql-server", "deployment": "ag"}, "met"),
+        (4, "storage-replica-asynchronous", {}, "met"),
+        (2, "storage-replica", {}, "met"),
+    ],
+)
+def test_a_running_vm_does_not_move_to_a_lagging_copy(hosts, replication, of_system, status):
+    places, required = {"replication": replication}, {"maintenance": "yes"}
+    result = assess(stretched(hosts, places, survive=required, **of_system))
+    rows = assessment_of(result.advice).rows
+    assert {row.status for row in rows if row.event is Event.MAINTENANCE and row.workload} == {
+        status
+    }
+    if status == "not-met":
+        assert assessment_of(plan_of(result.advice).after).status == "met"
 
 
 @pytest.mark.sweep_repeats

@@ -8,7 +8,6 @@ from facts.releases import is_release, release_sort_key
 from knowledge.estate.assessment.causes import (
     PLATFORM_STOPS,
     Cause,
-    Mechanism,
 )
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import (
@@ -91,12 +90,13 @@ def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Chang
         yield site_change(cluster, "places.replication", "array")
     if row.event is Event.SITE and cluster.storage.array_failover_needs_operator:
         yield site_change(cluster, "places.arbiter", "third-place")
-    if any(step.mechanism is Mechanism.SWITCH_VOLUMES for step in row.chain):
-        if row.event is Event.HOST:
-            yield site_change(cluster, "host_count", _TWO_IN_EACH_BUILDING)
-    elif row.event is not Event.SITE:
+    if not cluster.storage.is_replicated_asynchronously:
         return
-    if cluster.storage.is_replicated_asynchronously:
+    has_lone_host = (cluster.hosts or 0) < _TWO_IN_EACH_BUILDING
+    empties_building = has_lone_host and row.event in (Event.HOST, Event.MAINTENANCE)
+    if empties_building:
+        yield site_change(cluster, "host_count", _TWO_IN_EACH_BUILDING)
+    if empties_building or row.event is Event.SITE:
         synchronous = site_change(cluster, "places.replication", cluster.storage.replication_method)
         yield synchronous
         yield synchronous | site_change(cluster, "places.round_trip", "up-to-5")

@@ -297,6 +297,7 @@
   reasoning:
     en: >-
       Microsoft states this for Storage Replica on Azure Stack HCI. It is applied to Windows Server and to arrays too,
-      because somebody has to accept the loss of data.
-    ja: Microsoft は Azure Stack HCI の記憶域レプリカについてこう説明している。データ損失を受け入れる判断が必要になるため、Windows Server や筐体間ミラーにも当てはめる。
+      because somebody has to accept the loss of data. No page confirms that a running VM can move to a lagging copy,
+      so maintenance of a building's only host counts as an outage.
+    ja: Microsoft は Azure Stack HCI の記憶域レプリカについてこう説明している。データ損失を受け入れる判断が必要になるため、Windows Server や筐体間ミラーにも当てはめる。稼働中の VM を遅れのある複製先へ移動できるとする資料は見つからないため、その建物で唯一のホストの保守は停止を伴うものとして扱う。
   checked: 2026-12-25

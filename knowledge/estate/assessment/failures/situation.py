@@ -253,11 +253,11 @@ class Estate:
         reacts = (
             failure.id in workload.guests_cover if in_guest else workload.guest_layer != "nothing"
         )
-        if leaves_only_lagging_volumes(self.blueprint.clusters[workload.cluster], failure):
+        lags = leaves_only_lagging_volumes(self.blueprint.clusters[workload.cluster], failure)
+        if lags:
             yield "volumes-offline"
-            if workload.guest_layer == "guest-cluster":
-                reacts = False  # its shared disks are among them
-                yield "restartable"
+        stops_shared_disks = lags and workload.guest_layer == "guest-cluster"
+        reacts = reacts and not stops_shared_disks
         reacts = reacts and self._can_run_on_cluster(workload, workload.cluster)
         members = group.members if group and reacts else 0
         if (
@@ -268,12 +268,14 @@ class Estate:
             if self._must_shared_disks_change_location(workload, failure):
                 yield "shared-disks-switch"
         if failure.id == Event.MAINTENANCE:
-            if failure.id in workload.hosts_cover:
+            if failure.id in workload.hosts_cover and not lags:
                 yield "movable"
         elif in_guest:
             if self._do_hosts_detect_guest_fault(workload, Event(failure.id)):
                 yield "restartable"
-        elif workload.host_layer in RESTARTING and failure.id != "domain-controller":
+        elif stops_shared_disks or (
+            workload.host_layer in RESTARTING and failure.id != "domain-controller"
+        ):
             yield "restartable"
         elif "host-down" in failure.causes and any(vm.unclustered for vm in workload.machines):
             yield "unclustered"
@@ -455,6 +457,8 @@ def leaves_only_lagging_volumes(cluster: Cluster, failure: Failure) -> bool:
     if not cluster.storage.is_replicated_asynchronously:
         return False
     hosts = cluster.hosts or 1
+    if failure.id == Event.MAINTENANCE:
+        return hosts // 2 == 1  # the drained host is alone in its building
     empties_building = "host-down" in failure.causes and hosts - failure.hosts_left >= hosts // 2
     return failure.id in (*PLACES, "storage") or empties_building
 
