@@ -33,6 +33,7 @@ from benchmarks.figures import Figure, put
 
 PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "branches": branches.figures,
+    "ci": starter.ci_figures,
     "commands": commands.figures,
     "engine": engine.figures,
     "inference": inference.figures,

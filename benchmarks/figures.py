@@ -12,8 +12,8 @@ from benchmarks import machine
 
 FILE = Path(__file__).resolve().parent.parent / "docs" / "figures.md"
 _HEAD = "| what | figure | target | measured | part |"
-BASELINE = "aeaecbb3"
-"""The previous release. The part `release` prints the ratios to it; they are not on the page."""
+BASELINE, BASELINE_VERSION = "9c96a17d", "1.10"
+"""The previous release."""
 _METHOD = """\
 `.venv/bin/python -m benchmarks PART` measures the rows of one part again; the head of each file \
 in `benchmarks/` says how. Times depend on the machine and on what else it is doing. A figure with \
@@ -30,6 +30,11 @@ class Section:
 
 
 SECTIONS = (
+    Section(
+        "Against the last release",
+        f"Processor time of the whole process, beside that of {BASELINE_VERSION} (`{BASELINE}`).",
+        ("release",),
+    ),
     Section(
         "Commands",
         "Processor time of the whole process, start included. The reference design is "
@@ -52,8 +57,8 @@ SECTIONS = (
     Section(
         "From a fresh clone",
         "Time by the clock. The first start includes the installation and the first page; the "
-        "tests leave the installation out.",
-        ("first-start", "tests"),
+        "tests leave the installation out. In `.ci/run`, `package` runs beside the parts after it.",
+        ("first-start", "tests", "ci"),
     ),
     Section("The rule engine", "CLIPS is a rule engine in C, given the same rules.", ("engine",)),
 )
@@ -96,13 +101,13 @@ def ratio_figure(
     rounds: Sequence[Sequence[float]],
     *,
     most: float | None = None,
-    against: str = BASELINE,
+    against: str = BASELINE_VERSION,
     unit: str = " s",
+    listed: bool = True,
 ) -> Figure:
     """The ratio of two medians. Each round holds our measurement, then the other one."""
     ours, other = map(median, zip(*rounds, strict=True))
     basis = f"{_amount(ours, unit)} ÷ {_amount(other, unit)}, {_round_count(rounds)}"
-    listed = against != BASELINE
     return Figure(f"{what} ÷ {against}", ours / other, " times", most, listed=listed, basis=basis)
 
 

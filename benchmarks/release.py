@@ -23,6 +23,7 @@ from benchmarks.harness.turns import in_turns
 
 MAX_RATIO = 1.25
 ROUNDS = 3
+RETAILER = "tests/support/designs/faults/retailer.yaml"
 _WRITE_DESIGN = """
 import sys
 from dataclasses import replace
@@ -59,15 +60,16 @@ print(Path("/proc/self/status").read_text().split("VmHWM:")[1].split()[0])
 """
 _DRAW_PICTURES = """
 from time import process_time
+import hyperv_ha_advisor  # keeps the import paths of the last release
 from diagrams.dot import as_dot
-from diagrams.topology.diagram import Diagram
+from diagrams.picture.picture import Picture
 from diagrams.rendering import render
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import recommended
 from tests.support.random_estates import random_estate
 
 def draw():
-    render(as_dot(Diagram(assessment, "ja").canvas(0)), "svg")
+    render(as_dot(Picture(assessment, "ja").canvas(0)), "svg")
 
 assessment = assessment_of(recommended(random_estate(1, 1000, "far-site"), "2026-12-26"))
 draw()
@@ -93,9 +95,11 @@ def figures() -> Iterator[Figure]:
         examples = released / "examples"
         reference = examples / REFERENCE.name
         rounds = _command_rounds("report", reference, released, root=released)
-        yield ratio_figure(f"`report` of {BASELINE} itself", rounds)
+        yield ratio_figure("`report` of the last release itself", rounds, listed=False)
         for name, file, verbs in (
             ("reference design", reference, "methods check json report bundle hangs-on"),
+            ("the health check", examples / "health-check-2022.yaml", "report"),
+            ("the retailer with many faults", released / RETAILER, "report"),
             ("300 VMs", examples / "sized-vmware-exit-2025.yaml", "propose assess report"),
             ("20 distinct workloads", _design_file(released, "distinct", 20), "report"),
             ("200 distinct workloads", _design_file(released, "distinct", 200), "assess report"),
@@ -105,7 +109,8 @@ def figures() -> Iterator[Figure]:
         ):
             for verb in verbs.split():
                 rounds = _command_rounds(verb, file, released)
-                yield ratio_figure(f"`{verb}`, {name}", rounds, most=MAX_RATIO)
+                what = f"`{verb}`, {name}"
+                yield ratio_figure(what, rounds, most=MAX_RATIO, listed=verb == "report")
         what = f"picture of 1,000 VMs ÷ {BASELINE}"
         yield Figure(what, _picture_ratio(released), " times", MAX_RATIO)
 

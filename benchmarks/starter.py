@@ -40,6 +40,18 @@ def suite_figures(effort: Effort) -> Iterator[Figure]:
     yield median_figure("`python start.py test`", rounds, most=180)
 
 
+def ci_figures() -> Iterator[Figure]:
+    """Each part of ``.ci/run``, and the whole."""
+    with cloned("HEAD") as root:
+        times, began = root.parent / "times.txt", time.monotonic()
+        environment = _environment(root) | {"ADVISOR_CI_TIMES": str(times)}
+        subprocess.run(["bash", ".ci/run"], cwd=root, env=environment, check=True)
+        yield Figure("`.ci/run`", round(time.monotonic() - began), " s", 3000, listed=True)
+        for line in times.read_text(encoding="utf-8").splitlines():
+            part, seconds = line.split()
+            yield Figure(f"its part `{part}`", int(seconds), " s", listed=True)
+
+
 def _first_start(starter: list[str]) -> tuple[float, str]:
     """Seconds to the first page, and the program that has installed the packages."""
     port = str(servers.free_port())

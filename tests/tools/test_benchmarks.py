@@ -89,15 +89,13 @@ def test_a_figure_says_whether_its_target_is_met() -> None:
 
 def test_a_ratio_stands_beside_the_medians_that_it_comes_from() -> None:
     assert ratio_figure("a", [(1, 9), (2, 8), (30, 7)], most=0.2).cells() == [
-        "a ÷ aeaecbb3",
+        "a ÷ 1.10",
         "0.25 times (2 s ÷ 8 s, 3 rounds)",
         "0.20 times, **not met**",
     ]
 
 
-def test_ratios_to_the_previous_release_stay_off_the_page() -> None:
-    assert not ratio_figure("a", [(1, 2)]).listed
-    assert ratio_figure("a", [(1, 2)], against="a bare page").listed
+def test_a_median_names_its_rounds() -> None:
     assert median_figure("a", [1, 30, 2]).cells() == ["a", "2 s (3 rounds)", ""]
 
 
