@@ -27,7 +27,7 @@ not-ordered: {en: "Section {number} has these changes only once they are decided
 not-approved: {en: "The open changes are not approved, and this order does not include them.", ja: "未決の対策は承認されておらず、この調達品には含まない。"}
 left-out: {en: "The recommended changes that are still open are not in this order. Decide them before you ask for a quotation.", ja: "未決の対策に必要な品目は、この一覧に含まない。見積もりを依頼する前に、対策の採否を決定すること。"}
 nothing-yet: {en: "No items so far; the open changes are left out", ja: "現時点の調達品はない (未決の対策の分は含まない)"}
-buy.optional: {en: "Not required: {what}.", ja: "任意: {what}。"}
+buy.optional: {en: "Beyond the requirements: {what}.", ja: "要件外の対策の分: {what}。"}
 alternatives: {en: "Section {number} has the details and any alternatives.", ja: "詳細と、代替案がある場合はその内容を{number}節に示す。"}
 as-in-summary: {en: "change {number}", ja: "対策 No. {number}"}
 in-order: {en: "Each consequence and each change to the order is that after the earlier changes.", ja: "影響と調達品の増減は、それより前の対策を実施した後の構成との差である。"}

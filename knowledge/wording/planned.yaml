@@ -52,6 +52,8 @@ task.wishes.pool_resiliency: {en: "Move the VMs at {who} to new S2D volumes, whi
 done.wishes.pool_resiliency: {en: "the VMs at {who} are moved to new S2D volumes", ja: "{who}の仮想マシンを新しい S2D ボリュームに移行する"}
 task.wishes.host_layer: {en: "Change how the hosts protect {who} {change}.", ja: "{who}のホスト レベルの保護方式を{change}変更する。"}
 task.deployment: {en: "Change the deployment of {who} {change}.", ja: "{who}の構成を{change}変更する。"}
+task.deployment.multi-master: {en: "Set up replication between the servers of {who}.", ja: "{who}のサーバー間で複製を構成する。"}
+task.instances: {en: "Increase the number of VMs of {who} {change}.", ja: "{who}の仮想マシンの台数を{change}増やす。"}
 task.sql_edition: {en: "Change the SQL Server edition of {who} {change}.", ja: "{who}の SQL Server のエディションを{change}変更する。"}
 task.partner_hosts: {en: "Move the redundant VMs of {who} to different hosts.", ja: "{who}の冗長構成の仮想マシンを、別々のホストに移動する。"}
 done.partner_hosts: {en: "the redundant VMs of {who} are moved to different hosts", ja: "{who}の冗長構成の仮想マシンを別々のホストに移動する"}

@@ -238,7 +238,7 @@ def test_decided_optional_rows_keep_their_mark_and_are_bought_apart():
     assert [item.change.key.question for item in required] == ["volume_gb"]
     assert Kind.WINDOWS_LICENCE in {item.kind for item in optional}
     page = report(assess(design), "en")
-    assert "Not required:" in page.partition("To buy")[2].partition("\n#")[0]
+    assert "Beyond the requirements:" in page.partition("To buy")[2].partition("\n#")[0]
 
 
 @sweep

@@ -104,7 +104,8 @@ def _change_group_as_task_or_done_text(
 ) -> str:
     first = changes[0]
     entity, question = first.key.entity, first.key.question
-    keys = [f"planned.{form}.{question}", f"planned.{form}.{entity}", f"planned.{form}"]
+    subjects = (f"{question}.{first.value}", question, entity)
+    keys = [*(f"planned.{form}.{subject}" for subject in subjects), f"planned.{form}"]
     if entity == "link":
         who = join_names_with_and(first.sites, language)
         if len(blueprint.sites) == len(first.sites):

@@ -24,7 +24,7 @@ from knowledge.text.deciding_rules import explain_system_method
 from tests.support.designs.sized_designs import AS_OF
 from tests.support.jobs.plans import HEALTH_CHECK, advice_on_faulty
 
-NOTE = "compared as if the hosts, storage and WAN links were large enough"
+NOTE = "compared as if there were enough capacity"
 AMPLE = {"main": 512, "colo": 512, "disk": 20_000, "mbps": 1_000, "branch": 256}
 SHORTAGES = [{"main": 64}, {"colo": 32}, {"disk": 300}, {"mbps": 1}]
 DESIGN = """
