@@ -53,6 +53,15 @@ def validated_name(text: str) -> str:
     return validated_text(text, MAX_NAME_LENGTH)
 
 
+def is_valid_name(text: str) -> bool:
+    """Return whether a text can name a site or workload."""
+    try:
+        validated_name(text)
+    except ScalarProblem:
+        return False
+    return True
+
+
 def closest_spelling_match(text: str, words: Sequence[str]) -> str:
     """Return the word that is spelt most like the text, or an empty string if none is close."""
     import difflib  # takes a while, and is needed only for typos

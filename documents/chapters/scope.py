@@ -109,15 +109,7 @@ def _describe_added_vms(context: Context, added: Sequence[Machine]) -> str:
     parts = []
     for machines in groups:
         sites = {blueprint.clusters[vm.cluster].site for vm in machines}
-        key = "at" if len(context.sites) > 1 and not is_told_once else "for"
-        products = {blueprint.vm_owners[vm.workload].product for vm in machines}
-        if products == {CONTROLLER} and len(machines) == len(sites) and len(context.sites) > 1:
-            if len(machines) > 1:
-                key = "controllers"
-            else:
-                key = "controller.here" if is_told_once else "controller"
-        elif machines[0].workload in blueprint.added_workloads:
-            key = "controller.here"
+        key = _key_of_added_vms(context, machines, len(sites), is_told_once=is_told_once)
         parts.append(
             context.text(
                 f"scope.added.{key}",
@@ -132,6 +124,20 @@ def _describe_added_vms(context: Context, added: Sequence[Machine]) -> str:
     return (
         context.text("scope.added.all-at", what=what, site=escape(site)) if is_told_once else what
     )
+
+
+def _key_of_added_vms(
+    context: Context, machines: Sequence[Machine], site_count: int, *, is_told_once: bool
+) -> str:
+    names_site = len(context.sites) > 1 and not is_told_once
+    products = {context.blueprint.vm_owners[vm.workload].product for vm in machines}
+    if products == {CONTROLLER} and len(machines) == site_count and len(context.sites) > 1:
+        if len(machines) > 1:
+            return "controllers"
+        return "controller" if names_site else "controller.here"
+    if machines[0].workload in context.blueprint.added_workloads:
+        return "controller.here"
+    return "at" if names_site else "for"
 
 
 def _left_out_vms_by_still_running(context: Context) -> dict[bool, list[LeftOut]]:

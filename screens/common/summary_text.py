@@ -51,13 +51,13 @@ def workload_display_name(name: str) -> str:
     return display_names([name])
 
 
-def row_reason_markdown(row: Row, *, named: bool = True) -> str:
-    """Return why an assessment row has its status, as Markdown. ``named`` adds its machines."""
+def row_reason_markdown(row: Row) -> str:
+    """Return why an assessment row has its status, as Markdown."""
     return prose(
         status_reason_with_remarks(
             row,
             current_language(),
-            named=named,
+            named=True,
             naming=unescaped_display_names,
             blueprint=blueprint_of(state.current_advice()),
         )

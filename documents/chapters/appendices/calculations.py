@@ -88,29 +88,14 @@ def host_capacity_calculation_section(context: Context) -> Iterator[str]:
     """Yield blocks on what one host offers to the VMs, and how that is compared with their need."""
     blueprint = context.blueprint
     clusters = [
-        for_the_host
-        for for_the_host in blueprint.clusters.values()
-        if for_the_host.host.cores or for_the_host.host.memory_gb
+        cluster
+        for cluster in blueprint.clusters.values()
+        if cluster.host.cores or cluster.host.memory_gb
     ]
     sizes = [vm.size for workload in context.workloads for vm in workload.machines]
     if not (clusters and any(size.memory or size.processors for size in sizes)):
         return
-    for_the_host = figure(PER_CORE, "for_the_host")
-    texts = [
-        context.with_section_reference(
-            context.text_introducing_next_table("calculations.hosts.about"), "capacity"
-        )
-    ]
-    if any(cluster.host.cores for cluster in clusters):
-        texts.append(context.text("calculations.hosts.processors", own=for_the_host))
-    limits = dict.fromkeys(
-        strictest_vcpu_ratio_on_cluster(blueprint, cluster) for cluster in clusters
-    )
-    texts.extend(_cited_calculation_guidance(context, limit.record) for limit in limits if limit)
-    if any(cluster.clustered for cluster in clusters):
-        texts.append(context.text("calculations.hosts.room"))
-        texts.append(_cited_calculation_guidance(context, "restart-needs-room-on-one-host"))
-    yield context.join_sentences(texts)
+    yield _host_capacity_introduction(context, clusters)
     rows = merge_equal_cluster_rows(
         context,
         (
@@ -124,6 +109,25 @@ def host_capacity_calculation_section(context: Context) -> Iterator[str]:
     )
     if any(size.load for size in sizes):
         yield context.cited_full_record_text(guidance()[LOAD])
+
+
+def _host_capacity_introduction(context: Context, clusters: Sequence[Cluster]) -> str:
+    for_the_host = figure(PER_CORE, "for_the_host")
+    texts = [
+        context.with_section_reference(
+            context.text_introducing_next_table("calculations.hosts.about"), "capacity"
+        )
+    ]
+    if any(cluster.host.cores for cluster in clusters):
+        texts.append(context.text("calculations.hosts.processors", own=for_the_host))
+    limits = dict.fromkeys(
+        strictest_vcpu_ratio_on_cluster(context.blueprint, cluster) for cluster in clusters
+    )
+    texts.extend(_cited_calculation_guidance(context, limit.record) for limit in limits if limit)
+    if any(cluster.clustered for cluster in clusters):
+        texts.append(context.text("calculations.hosts.room"))
+        texts.append(_cited_calculation_guidance(context, "restart-needs-room-on-one-host"))
+    return context.join_sentences(texts)
 
 
 def _host_count_and_capacity_cells(

@@ -16,6 +16,7 @@ from facts.question_bank import NO_LIMIT
 from knowledge.advice import DecisionTaken
 from knowledge.decisions import CONVERGING
 from knowledge.estate.assessment.checks.owned_equipment import has_unchecked_storage_paths
+from knowledge.estate.blueprint.model import Cluster
 from knowledge.estate.blueprint.storage_traffic import host_ports_to_smb_storage
 from knowledge.estate.planning.storage_parts import virtual_san_mirror_ports_per_host
 from knowledge.guidance import figure
@@ -252,9 +253,13 @@ def _network_rows_of_site(context: Context, site: str) -> Iterator[tuple[str, ..
                 *cells,
                 _built_option_cell(context, of_role) if cluster.clustered else "–",
             )
+    yield from _storage_network_rows(context, cluster)
+
+
+def _storage_network_rows(context: Context, cluster: Cluster) -> Iterator[tuple[str, ...]]:
     if cluster.storage.kind in _CABLED:
         mpio = _short_option_label(context, "network_redundancy", "mpio")
-        if has_unchecked_storage_paths(context.blueprint, site):
+        if has_unchecked_storage_paths(context.blueprint, cluster.site):
             mpio = context.text("scope.unchecked")
         ports = context.text(f"settings.ports.{cluster.storage.kind}")
         none = _short_option_label(context, "virtual_switch", "no-switch")

@@ -10,7 +10,7 @@ from documents.handover.questionnaire.layout import Column, Entry, Messages
 from documents.handover.questionnaire.words import NAME, SAME_NAME
 from facts.design import same_name
 from facts.question_bank import UNKNOWN
-from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, validated_name
+from facts.scalars import MAX_NAME_LENGTH, is_valid_name
 from facts.visible_text import excerpt_for_message
 
 
@@ -60,7 +60,7 @@ class Subjects:
         earlier = self.by_name.get(key)
         if not name.text:
             self._messages.report_cells(column.filled_entries(), "no-name")
-        elif not _is_valid_name(name.text_unless_broken) or (
+        elif not is_valid_name(name.text_unless_broken) or (
             self._entity == "site" and key in ("none", UNKNOWN)
         ):
             values = {"name": excerpt_for_message(name.text), "longest": MAX_NAME_LENGTH}
@@ -113,11 +113,3 @@ def _may_headings_be_renumbered(naming: Sequence[Column], following: Sequence[Co
     first, second = ([c.number for c in columns if c.number] for columns in (naming, following))
     counted = [str(number) for number in range(1, max(len(first), len(second)) + 1)]
     return first != second and first == counted[: len(first)] and second == counted[: len(second)]
-
-
-def _is_valid_name(text: str) -> bool:
-    try:
-        validated_name(text)
-    except ScalarProblem:
-        return False
-    return True

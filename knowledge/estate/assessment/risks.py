@@ -24,9 +24,6 @@ from knowledge.tables.warnings import (
 from knowledge.terms import SERIOUS, Severity
 from knowledge.verdicts import FIRM
 
-MAX_NAMED = 3
-"""The largest number of risks that a summary names."""
-
 
 @dataclass(frozen=True)
 class Risk:

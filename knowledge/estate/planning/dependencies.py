@@ -193,14 +193,19 @@ def _workload_names_in_test_environment(design: Design) -> set[str]:
     return {entity.name for entity in design.workloads if environment_of(design, entity) == TESTING}
 
 
+def providers_by_workload(dependencies: Mapping[str, Sequence[Dependency]]) -> dict[str, list[str]]:
+    """Return the names of the workloads on which each workload directly depends."""
+    return {
+        name: [provider for dependency in needed for provider in dependency.providers]
+        for name, needed in dependencies.items()
+    }
+
+
 def workloads_serving_production(
     design: Design, dependencies: Mapping[str, Sequence[Dependency]]
 ) -> set[str]:
     """Return the workloads that may be in production, and all that they depend on."""
-    graph = {
-        name: [provider for dependency in needed for provider in dependency.providers]
-        for name, needed in dependencies.items()
-    }
+    graph = providers_by_workload(dependencies)
     return with_transitive_dependencies(
         graph, graph.keys() - _workload_names_in_test_environment(design)
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from facts.kinds.copy_kinds import CopyTrait, Keeps, Lag, copy_kind_has_trait, copy_kinds_by_id
@@ -74,10 +74,8 @@ def build_workload(
     known = facts_of_site_or_profile(advice, "workload", name)
     facts = {field: fact.value for field, fact in known.items()}
     members = build_member_machines(reader, cluster)
-    copy, host_layer = (
-        _build_second_copy_on_own_hosts(reader, cluster, target, link),
-        reader.built_option("host_layer"),
-    )
+    copy = _build_second_copy_on_own_hosts(reader, cluster, target, link)
+    host_layer = reader.built_option("host_layer")
     if _has_unclustered_vm_on_existing_hosts(cluster, members):
         host_layer = "nothing"
     if copy and copy.kind_entry.keeps is Keeps.MACHINES and any(vm.unclustered for vm in members):
@@ -131,14 +129,14 @@ def build_workload(
         notifies_other_sites=reader.answers[CHANGE_NOTIFICATION].value == "yes",
         usb_device=reader.answers["usb_device"].value == "yes",
         is_left_to_azure=facts["left_to_azure"] == "yes",
-        machine_version=_version_for_older_hosts(facts)
-        if any(vm.is_replica for vm in machines)
-        else "",
+        machine_version=_version_for_older_hosts(facts, machines),
     )
 
 
-def _version_for_older_hosts(facts: Mapping[str, Value]) -> str:
+def _version_for_older_hosts(facts: Mapping[str, Value], machines: Sequence[Machine]) -> str:
     """Return the latest configuration version of the replica hosts, if new VMs would exceed it."""
+    if not any(vm.is_replica for vm in machines):
+        return ""
     latest = guidance()["replica-host-runs-the-machine-version"].values
     release, theirs = str(facts["host_release"]), str(facts["target_host_release"])
     version = latest.get(f"latest_on_{theirs.lower()}")

@@ -13,7 +13,7 @@ from facts.hosts import larger
 from facts.hosts.memory import MEMORY_QUESTIONS
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_ids_with_trait
 from facts.question_bank import Value, by_id
-from facts.scalars import ScalarProblem, validated_name
+from facts.scalars import is_valid_name
 from facts.tiers import SURVIVE_ISOLATION
 from knowledge.advice import Advice
 from knowledge.decisions import VOLUME_COPIES
@@ -303,14 +303,6 @@ def design_with_second_building_as_site(design: Design, best: Advice) -> Design 
     return None
 
 
-def _is_valid_name(text: str) -> bool:
-    try:
-        validated_name(text)
-    except ScalarProblem:
-        return False
-    return True
-
-
 def _with_second_building_as_recovery_site(
     design: Design, site: Entity, copied: set[str]
 ) -> Design:
@@ -335,7 +327,7 @@ def _second_building_name(design: Design, site: Entity) -> str:
     taken = {same_name(entity.name) for entity in (*design.sites, *design.workloads)}
     stated = str(site.answers.get(BUILDING_NAMES[1], "")).strip()
     numbered = (f"{site.name} {number}" for number in count(2))
-    names = chain([stated] if _is_valid_name(stated) else [], numbered)
+    names = chain([stated] if is_valid_name(stated) else [], numbered)
     return next(name for name in names if same_name(name) not in taken)
 
 

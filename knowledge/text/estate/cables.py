@@ -12,8 +12,6 @@ from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.order import infrastructure_part_label
 from knowledge.text.sentences import capitalise_first_letter, comma_list
 
-COLUMNS = ("host", "port", "speed", "use", "other-end", "switch-port", "vlan")
-
 
 @dataclass(frozen=True, slots=True)
 class CableRow:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -30,7 +30,7 @@ from knowledge.customer_decisions.records.replies import (
     open_decisions,
 )
 from knowledge.estate.assessment.answered_conditions import ASSUME, CONFIRM, DENY, common_lead_hours
-from knowledge.estate.assessment.model import TIMES, Row
+from knowledge.estate.assessment.model import TIMES
 from knowledge.estate.assessment.provisos import Proviso
 from knowledge.estate.blueprint.machine_set import MachineSet
 from knowledge.estate.blueprint.model import Blueprint
@@ -197,9 +197,6 @@ class _DecisionWriter:
             blueprint_of(self.advice), names, self.language, kind, start=start
         )
 
-    def name_subjects_of_rows(self, rows: Sequence[Row], *, start: bool = False) -> str:
-        return subject_names_of_rows(rows, blueprint_of(self.advice), self.language, start=start)
-
 
 def decision_text(advice: Advice, numbered: NumberedDecision, language: str) -> DecisionText:
     """Return one decision with its choices in words."""
@@ -238,7 +235,7 @@ def _reason_text(words: _DecisionWriter, decision: kinds.Decision, choice: kinds
         # The row is of a trial, whose cluster or system today's design may not have.
         blueprint = blueprint_of(words.advice)
         if row.cluster in ("", *blueprint.clusters) and row.workload in ("", *blueprint.workloads):
-            whom = words.name_subjects_of_rows([row])
+            whom = subject_names_of_rows([row], blueprint_of(words.advice), words.language)
         else:
             whom = row.workload or words.name_subjects(decision.sites, "site") or row.cluster
         return phrase("trades.why.required", language, what=what, whom=whom)
@@ -291,10 +288,8 @@ def _choice_text(
     if effect and choice.fix and not choice.withdraws:
         texts = texts if any(texts) else [phrase("plan.settled", language)]
     texts.append(_drawback_text(decision, choice, language))
-    has_no_way = choice.is_current and choice.is_recommended and not numbered.is_made
-    if isinstance(decision, kinds.Fault) and has_no_way:
-        remedy = hints_text(advice, decision, language)
-        texts = [words.decision_phrase("remedy", remedy=remedy)] if remedy else texts
+    if not numbered.is_made:
+        texts = _hints_where_no_fix_is_known(words, decision, choice) or texts
     consequence = join_sentences(dict.fromkeys(texts), language)
     order = order_change_text(effect, language) if effect else ""
     labelled = order and words.decision_phrase("order.labelled", order=order)
@@ -306,6 +301,15 @@ def _choice_text(
         effect=join_sentences([consequence, labelled], language),
         reason=_reason_text(words, decision, choice),
     )
+
+
+def _hints_where_no_fix_is_known(
+    words: _DecisionWriter, decision: kinds.Decision, choice: kinds.Choice
+) -> list[str]:
+    if not (isinstance(decision, kinds.Fault) and choice.is_current and choice.is_recommended):
+        return []
+    remedy = hints_text(words.advice, decision, words.language)
+    return [words.decision_phrase("remedy", remedy=remedy)] if remedy else []
 
 
 def _note_text(

@@ -248,29 +248,18 @@ class Estate:
         self, workload: Workload, failure: Failure, all_hosts_stop: bool
     ) -> Iterator[str]:
         """Yield the facts on recovery within the workload's cluster: takeover, restart or move."""
-        group = workload.group
-        in_guest = failure.id in IN_GUEST
-        reacts = (
-            failure.id in workload.guests_cover if in_guest else workload.guest_layer != "nothing"
-        )
         lags = leaves_only_lagging_volumes(self.blueprint.clusters[workload.cluster], failure)
         if lags:
             yield "volumes-offline"
         stops_shared_disks = lags and workload.guest_layer == "guest-cluster"
-        reacts = reacts and not stops_shared_disks
-        reacts = reacts and self._can_run_on_cluster(workload, workload.cluster)
-        members = group.members if group and reacts else 0
-        if (
-            members
-            and self._count_lost_vms(members, failure, all_hosts_stop, workload.machines) < members
-        ):
+        if not stops_shared_disks and self._is_partner_left(workload, failure, all_hosts_stop):
             yield "partner-left"
             if self._must_shared_disks_change_location(workload, failure):
                 yield "shared-disks-switch"
         if failure.id == Event.MAINTENANCE:
             if failure.id in workload.hosts_cover and not lags:
                 yield "movable"
-        elif in_guest:
+        elif failure.id in IN_GUEST:
             if self._do_hosts_detect_guest_fault(workload, Event(failure.id)):
                 yield "restartable"
         elif stops_shared_disks or (
@@ -279,6 +268,16 @@ class Estate:
             yield "restartable"
         elif "host-down" in failure.causes and any(vm.unclustered for vm in workload.machines):
             yield "unclustered"
+
+    def _is_partner_left(self, workload: Workload, failure: Failure, all_hosts_stop: bool) -> bool:
+        in_guest = failure.id in IN_GUEST
+        reacts = (
+            failure.id in workload.guests_cover if in_guest else workload.guest_layer != "nothing"
+        )
+        if not (workload.group and reacts and self._can_run_on_cluster(workload, workload.cluster)):
+            return False
+        members = workload.group.members
+        return self._count_lost_vms(members, failure, all_hosts_stop, workload.machines) < members
 
     def _must_shared_disks_change_location(self, workload: Workload, failure: Failure) -> bool:
         """Return whether the lost location may have held the only writable copy of shared disks."""

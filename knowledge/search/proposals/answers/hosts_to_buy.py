@@ -55,8 +55,6 @@ from knowledge.search.proposals.open_points import (
 )
 from knowledge.tables.windows_releases import support_period_of_release, support_state_on_date
 
-RELEASE = "latest-release-is-recommended"
-SIZE = "house-size-of-a-host"
 MAX_HOSTS = "clusters.max_hosts"
 MEDIA, _HARD_DISKS = "s2d.media", "hdd-and-cache"
 _WITHOUT_UPDATES = ("esu", "ended")
