@@ -10,6 +10,7 @@ from facts.design import Design, Entity, Link
 from facts.planned.values import Owner, answers_of_today
 from facts.question_bank import Value, by_id
 from facts.sections.own_words import OwnWords, Reply
+from facts.title_block import with_title_block_of
 from facts.versions.recorded_choices import owners_by_address
 from knowledge.search.changes import Point
 
@@ -125,8 +126,9 @@ class Difference:
 
 
 def difference_between(before: Design, after: Design) -> Difference:
-    """Return what turns one stored design into another."""
-    earlier, answers = owners_by_address(before), {}
+    """Return what turns one stored design into another, apart from its title block."""
+    # a trial that was inherited has the title block of its time
+    earlier, answers = owners_by_address(with_title_block_of(before, after)), {}
     for owner, now in owners_by_address(after).items():
         was = earlier.get(owner, Link(now.between) if isinstance(now, Link) else now)
         for question in {**was.answers, **now.answers} if was != now else ():

@@ -6,8 +6,10 @@ import pytest
 
 from benchmarks.estates import distinct
 from documents.report import report
+from facts.design_file import parse
 from facts.title_block import TITLE_BLOCK
 from hyperv_ha_advisor import assess, choose
+from knowledge.customer_decisions.approval.approving import approved
 from knowledge.customer_decisions.asking.named_choices import choices_of
 from knowledge.customer_decisions.choosing import (
     design_with_choice,
@@ -20,7 +22,7 @@ from knowledge.customer_decisions.records.keeping import (
 )
 from knowledge.customer_decisions.records.replies import numbered_decisions
 from knowledge.plan.planning import plan_of
-from knowledge.search.proposals.variants import proposal_of, stated_design
+from knowledge.search.proposals.variants import proposal_of, recommended, stated_design
 from tests.support.jobs.plans import HEALTH_CHECK, faulty, reopened
 from tests.support.jobs.work import advices_for
 from tests.support.screens.screen_driver import opened
@@ -68,6 +70,26 @@ def test_what_is_taken_after_typing_a_title_keeps_the_title(stem):
     heir = advice_with_title_block(advice, design)
     assert design_with_plan(heir) == design_with_plan(assess(design).advice)
     assert proposal_of(heir).choose(1).given.answers == design.answers
+
+
+REQUESTED_CLUSTER = """
+schema: 1
+as_of: 2027-01-04
+sites: [{name: Main, host_release: 2025}, {name: DR, role: dr, host_release: 2025}]
+links: [{between: [Main, DR], replica_mbps: 200}]
+workloads:
+- {name: Files, site: Main, product: file-server, processors: 4, memory: 16, disk_gb: 400,
+   disaster: {loss: 1 h, outage: 8 h}, wishes: {guest_layer: guest-cluster}}
+"""
+
+
+@pytest.mark.sweep
+def test_a_title_typed_between_deciding_and_signing_is_no_part_of_a_change():
+    advice, _ = read_in_full(design_with_plan(assess(parse(REQUESTED_CLUSTER).design).advice))
+    heir = advice_with_title_block(advice, titled(stated_design(advice)))
+    design = approved(heir, "1.0", heir.as_of)
+    shown = report(recommended(design, heir.as_of, heir), "en")
+    assert shown == report(reopened(design).advice, "en")
 
 
 def test_another_answer_is_no_title():
