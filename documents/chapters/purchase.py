@@ -22,6 +22,7 @@ from knowledge.briefing.subjects.premises import (
 )
 from knowledge.briefing.subjects.unordered_backup import unordered_backup_parts
 from knowledge.estate.assessment.backup_notes import backup_notes
+from knowledge.estate.assessment.of_advice import vsphere_migrations
 from knowledge.estate.assessment.order_notes import Note, hardware_notes
 from knowledge.estate.assessment.ordering.item import Item, merge_equal_items
 from knowledge.estate.assessment.ordering.prices import (
@@ -113,7 +114,7 @@ def purchase_summary_paragraph(
 
 
 def unordered_parts_sentence(context: Context, without_optional: Advice) -> str:
-    """Return which parts of the backup, and which paid updates, are not in the order.
+    """Return which parts of the backup, paid updates and hosts on loan are not in the order.
 
     The updates are needed as long as the upgrade that ends them is only an open, optional change.
     """
@@ -128,6 +129,10 @@ def unordered_parts_sentence(context: Context, without_optional: Advice) -> str:
     if releases := cited_release_names(findings, without_optional.reasons, context.language):
         names = context.join_distinct_with_commas(releases)
         parts.append(context.text("front_page.buy.without.updates", releases=names))
+    moves = vsphere_migrations(context.advice)
+    if hosts := sum(move.plan.borrowed for move in moves if move.plan):
+        key = "front_page.buy.without.loan" if hosts > 1 else "front_page.buy.without.loan.one"
+        parts.append(context.text(key, hosts=hosts))
     if not parts:
         return ""
     return context.text("front_page.buy.without", what=join_names_with_and(parts, context.language))

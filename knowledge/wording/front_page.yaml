@@ -69,6 +69,8 @@ buy.without.software: {en: "backup software", ja: "バックアップ ソフト�
 buy.without.repository: {en: "an on-site backup repository", ja: "サイト内のバックアップ保存先"}
 buy.without.copy: {en: "an off-site backup", ja: "遠隔地バックアップ"}
 buy.without.updates: {en: "paid security updates ({releases})", ja: "有償のセキュリティ更新プログラム ({releases})"}
+buy.without.loan: {en: "{hosts} hosts to borrow for the move from vSphere", ja: &loan "vSphere からの移行中に借用するホスト {hosts} 台"}
+buy.without.loan.one: {en: "{hosts} host to borrow for the move from vSphere", ja: *loan}
 buy.unsized: {en: "The sizes of the VMs are not specified, so servers and storage cannot be sized yet.", ja: "仮想マシンのサイズが未指定のため、サーバーとストレージの仕様は未確定である。"}
 buy.provisional: {en: "The number of hosts and their licences are provisional until the memory of every VM is known.", ja: "ホストの台数とライセンス数は、すべての仮想マシンのメモリ容量が分かるまでの暫定値である。"}
 buy.fewer: {en: "If the VMs need at most {gb} GB in all, {hosts} hosts may do.", ja: "メモリの合計が {gb} GB 以下であれば、ホスト {hosts} 台で構成できる見込みである。"}

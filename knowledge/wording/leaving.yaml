@@ -44,7 +44,7 @@ why.replaced: {en: "Hyper-V does not support the guest OS.", ja: "ゲスト OS �
 rollback: {en: "**Plan a rollback.** Leave each source VM shut down until the new one is accepted, and never run both. It loses the data written since the cutover.", ja: "**切り戻しの備え**　移行元の仮想マシンは、移行後の動作を確認するまで停止したまま残し、両方を同時には起動しない。切り戻すと、移行後に書き込んだデータは失われる。"}
 waves.title: {en: "Waves at {site}", ja: "{site}の移行の段階"}
 waves.first: {en: "{hosts} of them can be freed before the first wave and become the first Hyper-V hosts.", ja: "移行の開始前に {hosts} 台の vSphere ホストを解放し、最初の Hyper-V ホストとして使用する。"}
-waves.borrowed: {en: "**{hosts} more hosts are needed to start**: the vSphere hosts do not have enough free memory. Borrow hosts, or shut down VMs that are not needed.", ja: "vSphere ホストの空きメモリが不足するため、**移行の開始には、さらに {hosts} 台のホストが必要である**。ホストを一時的に借用するか、不要な仮想マシンを停止する。"}
+waves.borrowed: {en: "**To start, the move needs extra hosts: {hosts}.** Too few vSphere hosts can be freed. Borrow the hosts; fewer may do if you shut down VMs, or go without a spare host during the move.", ja: "解放できる vSphere ホストが足りないため、**移行の開始には、さらに {hosts} 台のホストが必要である**。ホストは一時的に借用する。仮想マシンを一部停止するか、移行中は予備ホストなしで運用すれば、台数を減らせる場合がある。"}
 convert: {en: "Convert {vms} with System Center Virtual Machine Manager, whose licences are not on the order list.", ja: "{vms}は、System Center Virtual Machine Manager (VMM) で変換する (ライセンスは調達品に含まない)。"}
 convert.all: {en: "Convert the VMs with System Center Virtual Machine Manager, whose licences are not on the order list.", ja: "仮想マシンは、System Center Virtual Machine Manager (VMM) で変換する (ライセンスは調達品に含まない)。"}
 convert.off: {en: "**Each VM is off for as long as its disks are copied**.", ja: "各仮想マシンは、**ディスクをコピーする間、停止する**。"}

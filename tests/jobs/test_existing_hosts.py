@@ -372,3 +372,12 @@ def test_mixed_generations_name_compatibility_mode(release, maintenance):
 def test_the_collector_knows_both_spellings_of_fibre_channel():
     script = (ROOT / "facts" / "inventory" / "Export-HyperVInventory.ps1").read_text("utf-8")
     assert {"6", "Fibre Channel", "FibreChannel"} == {*re.findall(r"'([^']+)' = 'fc-san'", script)}
+
+
+@sweep
+@pytest.mark.parametrize(("hosts", "borrows"), [(3, True), (6, False)])
+def test_page_one_names_the_hosts_that_the_move_has_to_borrow(hosts, borrows):
+    # 12 VMs of 32 GB take two hosts and a spare on vSphere; only further hosts can be freed
+    text = report(proposed(reusing(hosts, 256), 12, 32), "en")
+    assert ("to borrow for the move" in text.partition("\n## 2")[0]) == borrows
+    assert ("needs extra hosts" in text) == borrows
