@@ -175,7 +175,7 @@ barrier.guest-cluster: {en: "Its guest cluster rules out Hyper-V Replica here.",
 barrier.distance: {en: "An RPO of 0 needs synchronous replication, and so sites within about 5 ms.", ja: "RPO を 0 にするには同期レプリケーションが必要であり、サイト間の往復遅延は約 5 ms 以下に限られる。"}
 barrier.failover-time: {en: "Even an automatic failover takes longer than this RTO.", ja: "自動フェールオーバーでも、この RTO には収まらない。"}
 barrier.sql-in-azure: {en: "With recovery in Azure, a faster failover usually takes an availability replica on an Azure VM, which we do not assess.", ja: "Azure を復旧先としながら短時間で切り替えるには、Azure VM に可用性レプリカを置く構成が一般的であるが、本書の評価の対象外である。"}
-barrier.no-method: {en: "We found no supported method that meets this with these systems and sites.", ja: "指定されたシステムと拠点の条件では、要件を満たすサポート対象の方式が見つからない。"}
+barrier.no-method: {en: "We found no method that meets this here and that we would recommend.", ja: "指定されたシステムと拠点の条件では、要件を満たし、かつ推奨できる方式が見つからない。"}
 
 # Fixes. {change} is "128 → 192", and {who} the site, link or system.
 enter: {en: "Enter it.", ja: "確認して入力する。"}
