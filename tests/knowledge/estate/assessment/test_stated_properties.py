@@ -33,6 +33,7 @@ SHOWN_AS = {
     "adapters": "has {}",
     "memory": " / {:,} / ",
     "old_hosts.cores": "{:,} in the old hosts",
+    "processors": "| {:,} / ",
     "vsphere.leaving": "The move from vSphere",
     "witness.two_places": "across two locations",
 }
