@@ -451,7 +451,7 @@ def _paragraph_on_left_out_vms(context: Context) -> str:
     if sources := sorted({vm.cluster for vm in machines} - {""}):
         key = "scope.staying.where" if several else "scope.staying.where.one"
         texts.append(context.text(key, names=context.escape_and_join_names(sources)))
-    elif machines:
+    elif any(entry.needs_platform for entry in left_out.get(True, ())):
         key = "scope.staying.platform" if several else "scope.staying.platform.one"
         texts.append(context.text(key))
     texts.append(

@@ -55,6 +55,11 @@ class LeftOut:
     tier: str = ""
     remark: str = ""
 
+    @property
+    def needs_platform(self) -> bool:
+        """Whether the machine goes on running outside the design."""
+        return self.reason in STILL_RUNNING and self.machine.power != "off"
+
 
 def left_out_machines_as_csv(entries: Sequence[LeftOut]) -> str:
     """Return the left-out machines as CSV text, which ``parse_left_out_machines_csv`` reads."""

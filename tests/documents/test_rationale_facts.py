@@ -55,6 +55,14 @@ def test_a_few_machines_that_stay_are_named_and_more_by_their_system(count, name
     assert f"present platform keeps {named}" in report(advise(design, AS_OF), "en")
 
 
+@pytest.mark.parametrize(("power", "is_needed"), [("", True), ("off", False)])
+def test_the_old_platform_is_kept_only_for_a_machine_that_runs(power, is_needed):
+    left_out = (LeftOut(Machine("OLD", power=power), "chosen", "S"),)
+    text = report(advise(replace(parse(CLUSTER % "" + APP).design, left_out=left_out), AS_OF), "en")
+    assert ("keep the present platform" in text) == is_needed
+    assert ("The present platform is needed" in text) == is_needed
+
+
 def test_oracle_on_linux_cites_no_guide_for_windows():
     oracle = "  - {name: DB, site: S, product: oracle-database, guest_system: linux}"
     sources = chapter(report(advised(CLUSTER % "" + oracle), "en"), "Sources")

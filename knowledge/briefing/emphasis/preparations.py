@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from facts.releases import WINDOWS_SERVER
-from facts.sections.left_out import STILL_RUNNING
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.emphasis.audience import uses_existing_array
@@ -139,7 +138,7 @@ def ending_guest_support(advice: Advice) -> Iterator[Preparation]:
 
 
 def _vms_not_moved(advice: Advice) -> Iterator[Preparation]:
-    if staying := [entry for entry in advice.design.left_out if entry.reason in STILL_RUNNING]:
+    if staying := [entry for entry in advice.design.left_out if entry.needs_platform]:
         names = tuple(entry.machine.purpose or entry.machine.name for entry in staying)
         remark, *others = {entry.remark for entry in staying}
         yield Preparation(
