@@ -46,6 +46,7 @@ class System:
     added: int
     """The running VMs that the design adds, at any site; replicas are not counted."""
     method: Method
+    is_replicated: bool
     standing: DisplayStatus
     """The worst status of all requirements of the system, including support."""
     needed_sites: tuple[str, ...]
