@@ -30,7 +30,7 @@ FACTS = {
     "machine_backup": "from-host",
 }
 FAULTS = {
-    "en": ("has no quorum witness", "one NIC", "are connected to one switch"),
+    "en": ("has no quorum witness", "has one path to the storage", "are connected to one switch"),
     "ja": ("クォーラム監視がない", "NIC 1 枚", "スイッチが 1 台しかない"),
 }
 
