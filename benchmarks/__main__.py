@@ -42,13 +42,14 @@ PARTS: Mapping[str, Callable[[], Iterable[Figure]]] = {
     "methods": methods.figures,
     "pictures": pictures.figures,
     "plans": plans.figures,
-    "release": release.figures,
     "sizing": sizing.figures,
     "browser": browser.figures,
     "changes": changes.figures,
+    "large-changes": changes.large_figures,
     "lookup": lookup.figures,
 }
 IN_ROUNDS: Mapping[str, Callable[[release.Effort], Iterable[Figure]]] = {
+    "release": release.figures,
     "propose": release.proposal_figures,
     "first-start": starter.start_figures,
     "users": users.figures,

@@ -1,7 +1,7 @@
 """From a change to its result, in Chromium and beside a bare page.
 
-``python -m benchmarks changes`` takes the example with 300 machines, and the same workloads
-repeated up to 795 machines. ``python -m benchmarks.changes DESIGN`` takes a design file.
+``python -m benchmarks changes`` takes the example with 300 machines, and ``large-changes`` repeats
+its workloads up to 795. ``python -m benchmarks.changes DESIGN`` takes a design file.
 
 *A size* is the growth of all machines of the first site, and *a tier* that of the largest workload.
 Both are typed under "All answers", beside the overview. *Why* is opened from the overview after
@@ -44,10 +44,13 @@ _Change = Callable[[int], tuple[Locator, str]]
 
 
 def figures() -> Iterator[Figure]:
-    """An ordinary and a large estate."""
-    example = _loaded(EXAMPLE)
-    yield from measured(example)
-    yield from measured(_enlarged(example, _LARGE))
+    """An ordinary estate."""
+    return measured(_loaded(EXAMPLE))
+
+
+def large_figures() -> Iterator[Figure]:
+    """A large estate."""
+    return measured(_enlarged(_loaded(EXAMPLE), _LARGE))
 
 
 def measured(design: Design) -> Iterator[Figure]:

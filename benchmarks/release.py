@@ -89,12 +89,13 @@ class Effort:
     trial: bool = False
 
 
-def figures() -> Iterator[Figure]:
+def figures(effort: Effort) -> Iterator[Figure]:
     """Yield the ratio for the main commands on small, open and large designs, and for a picture."""
+    count = effort.rounds or ROUNDS
     with released_code() as released:
         examples = released / "examples"
         reference = examples / REFERENCE.name
-        rounds = _command_rounds("report", reference, released, root=released)
+        rounds = _command_rounds("report", reference, released, root=released, count=count)
         yield ratio_figure("`report` of the last release itself", rounds, listed=False)
         for name, file, verbs in (
             ("reference design", reference, "methods check json report bundle hangs-on"),
@@ -108,7 +109,7 @@ def figures() -> Iterator[Figure]:
             ("example inventory", examples / "vmware-inventory.csv", "import"),
         ):
             for verb in verbs.split():
-                rounds = _command_rounds(verb, file, released)
+                rounds = _command_rounds(verb, file, released, count=count)
                 what = f"`{verb}`, {name}"
                 yield ratio_figure(what, rounds, most=MAX_RATIO, listed=verb == "report")
         what = f"picture of 1,000 VMs ÷ {BASELINE}"
@@ -156,7 +157,7 @@ def _design_file(released: Path, kind: str, size: int) -> Path:
 
 
 def _command_rounds(
-    verb: str, file: Path, released: Path, *, root: Path = ROOT, count: int = ROUNDS
+    verb: str, file: Path, released: Path, *, count: int, root: Path = ROOT
 ) -> list[tuple[float, float]]:
     rounds = []
     for _ in range(count):
