@@ -60,16 +60,18 @@ print(Path("/proc/self/status").read_text().split("VmHWM:")[1].split()[0])
 """
 _DRAW_PICTURES = """
 from time import process_time
-import hyperv_ha_advisor  # keeps the import paths of the last release
 from diagrams.dot import as_dot
-from diagrams.picture.picture import Picture
+try:
+    from diagrams.topology.diagram import Diagram
+except ImportError:  # the baseline
+    from diagrams.picture.picture import Picture as Diagram
 from diagrams.rendering import render
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import recommended
 from tests.support.random_estates import random_estate
 
 def draw():
-    render(as_dot(Picture(assessment, "ja").canvas(0)), "svg")
+    render(as_dot(Diagram(assessment, "ja").canvas(0)), "svg")
 
 assessment = assessment_of(recommended(random_estate(1, 1000, "far-site"), "2026-12-26"))
 draw()
