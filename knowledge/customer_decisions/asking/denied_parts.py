@@ -45,6 +45,10 @@ def _without_third_place(blueprint: Blueprint, part: Part) -> Iterator[Edit]:
     site = (part.site,)
     if part.kind is PartKind.ARBITER:
         yield Point("site", site, "places.arbiter"), "first"
+        witnesses = (cluster.witness for cluster in blueprint.clusters_at(part.site))
+        if any(witness and witness.kind == "disk" for witness in witnesses):
+            # Without that arbiter, we would replace the disk by a share at a third location.
+            yield Point("site", site, "witness.share"), "none"
     if part.kind is not PartKind.WITNESS:
         return
     for name in part.workloads:
