@@ -227,8 +227,11 @@ def test_every_topic_and_choice_has_its_words():
 @pytest.mark.parametrize(
     "source",
     [
-        *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4, 5, 7, 8)),
-        *(pytest.param(seed, marks=pytest.mark.slow) for seed in (0, 1, 6, *range(9, 40))),
+        *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4, 5, 7, 8, 31)),
+        *(
+            pytest.param(seed, marks=pytest.mark.slow)
+            for seed in (0, 1, 6, *range(9, 31), *range(32, 40))
+        ),
         *(
             pytest.param(path, marks=pytest.mark.slow, id=path.stem)
             for path in sorted([*REFUSALS.glob("*.yaml"), *FOLDER.glob("ordinary/*.yaml")])
@@ -255,7 +258,7 @@ def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
             assert any(stated) or is_beside_replicas
         for choice in (own for own in choices if not own.is_current and not own.asks):
             assert_choice_acts(advice, numbered, choice)
-    for _ in range(15):
+    for _ in range(len(open_decisions(advice)) + 10):  # a choice may raise further decisions
         if not (undecided := open_decisions(advice)):
             break
         first = undecided[0].asked_for()
