@@ -372,19 +372,29 @@ class _Job:
         design = with_missing_required_answers_filled(self.page.design)
         advice = self.page.last_advice
         ways = [
-            (own, choice.id)
-            for own in numbered_decisions(advice)
-            if own.reply.is_blank and not own.decision.is_postponed
-            for choice in options_of(advice, own)
+            (numbered, choice.id)
+            for numbered in numbered_decisions(advice)
+            if numbered.reply.is_blank and not numbered.decision.is_postponed
+            for choice in options_of(advice, numbered)
             if not (choice.is_current or choice.asks)
         ]
         if not ways:
             return
-        own, there = self.source.choice(ways)
-        self.decide(own.id, there)
+        numbered, there = self.source.choice(ways)
+        self.decide(numbered.id, there)
+        # An earlier step that the fix needs is decided in its own row, and taken back there.
+        brought_along = [
+            row.id
+            for row in numbered_decisions(self.page.last_advice)
+            if row.id not in (numbered.id, *design.own_words.answered)
+            and row.reply.has_changed_design
+        ]
         self.source.choice([self.save_and_reopen, self.sign_without_prices, self.switch_language])()
-        assert own.id in self.open_rows(), f"there is no way back in {own.id}"
-        self.decide(own.id, own.decision.current)
+        assert numbered.id in self.open_rows(), f"there is no way back in {numbered.id}"
+        self.decide(numbered.id, numbered.decision.current)
+        for key in reversed(brought_along):
+            assert key in self.open_rows(), f"there is no way back in {key}"
+            self.decide(key, "accept")
         assert checks.answers_of(self.page.design) == checks.answers_of(design), (
             "choosing back left answers"
         )
