@@ -32,6 +32,7 @@ _TEXTS = {
     "depends_on": "DC",
     "host_catalogue": "[{name: R1, sockets: 2, cores_per_socket: 16, memory_gb: 512}]",
     "host_installed_memory": "256",
+    "larger_hosts.memory": "512",
     "site": "Main",
     "second_copy.site": "DR",
 }
