@@ -122,9 +122,8 @@ def test_a_fix_for_two_sites_outlasts_signing_and_can_be_chosen_back(replacement
 @pytest.mark.parametrize("seed", range(60))
 def test_any_signed_design_is_recognised_as_unchanged(seed):
     before = fresh_advice(design_with_random_answers(random.Random(seed), 12))
-    design = signed(before, "1.0", before.as_of)
-    assert_recognised_with_either_signature(design)
-    assert_same_result(before, fresh_advice(design), "signing")
+    assert_recognised_with_either_signature(signed(before, "1.0", before.as_of))
+    assert_same_result(before, fresh_advice(approved(before, "1.0", before.as_of)), "signing")
 
 
 @pytest.fixture(scope="module")

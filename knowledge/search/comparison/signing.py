@@ -72,7 +72,7 @@ def signed(advice: Advice, name: str, date: str, signer: str = "") -> Design:
     """Return the design with a new signature over the advice as of that date.
 
     Signing accepts the proposals: they are stored among the signed answers. Users sign through
-    ``briefing.approval.approving``, which adds what only the briefing knows.
+    ``customer_decisions.approval``, which adds what only the briefing knows.
     """
     design = _design_for_signature(advice.design)
     signature = replace(
