@@ -8,6 +8,7 @@ from facts.releases import is_release, release_sort_key
 from knowledge.estate.assessment.causes import (
     PLATFORM_STOPS,
     Cause,
+    Mechanism,
 )
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import (
@@ -96,7 +97,8 @@ def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Chang
     empties_building = has_lone_host and row.event in (Event.HOST, Event.MAINTENANCE)
     if empties_building:
         yield site_change(cluster, "host_count", _TWO_IN_EACH_BUILDING)
-    if empties_building or row.event is Event.SITE:
+    switches_volumes = any(step.mechanism is Mechanism.SWITCH_VOLUMES for step in row.chain)
+    if empties_building or switches_volumes or row.event is Event.SITE:
         synchronous = site_change(cluster, "places.replication", cluster.storage.replication_method)
         yield synchronous
         yield synchronous | site_change(cluster, "places.round_trip", "up-to-5")
