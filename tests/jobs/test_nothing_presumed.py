@@ -240,6 +240,25 @@ def test_data_on_an_own_lun_stays_in_its_building_until_a_fix_moves_it(answers):
     assert is_clustered == ("deployment" in answers)
 
 
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("others", "keeps_array"),
+    [
+        ([{}], False),
+        ([{"product": "sql-server", "disaster": {"outage": "1 h", "loss": "0"}}], False),
+        ([{}, {"second_copy": {}}], False),
+        ([{}, {"disaster": {}, "survive": {"site": "no"}}], True),
+    ],
+)
+def test_the_array_goes_with_the_last_data_on_it(others, keeps_array):
+    on_lun = {"second_copy": {"data": "iscsi"}, "disaster": {"outage": "30 min", "loss": "0"}}
+    systems = [system(f"App {n}", **on_lun | answers) for n, answers in enumerate([{}, *others])]
+    design = design_of([site(**CAMPUS, guests_use_iscsi="yes")], systems)
+    fixed = assess(taken(design, "missed", "cure")).assessment
+    assert fixed.status == "met"
+    assert (PartKind.ARRAY in {part.kind for part in fixed.blueprint.infrastructure}) == keeps_array
+
+
 @pytest.mark.sweep_repeats
 @pytest.mark.parametrize(
     ("sites", "answers", "is_condition"),

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from facts.releases import is_release, release_sort_key
 from knowledge.estate.assessment.causes import (
     PLATFORM_STOPS,
     Cause,
-    Mechanism,
 )
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.model import (
@@ -25,8 +24,10 @@ from knowledge.search.change_builders import (
     site_change,
     workload_change,
 )
+from knowledge.search.changes import Change, Point
 
 _TWO_IN_EACH_BUILDING = 4
+_VIRTUAL_DISKS = "virtual-disks"
 
 
 def changes_to_host_platform(blueprint: Blueprint, cluster: Cluster, row: Row) -> Iterator[Changes]:
@@ -71,15 +72,31 @@ def changes_adding_witness(blueprint: Blueprint, cluster: Cluster) -> Iterator[C
 
 
 def changes_moving_data_into_virtual_disks(blueprint: Blueprint, workload: Workload) -> Changes:
-    """Return the move of a workload's data off its own LUN. The last one ends iSCSI in guests."""
-    changes = workload_change(workload.name, DISKS, "virtual-disks")
-    others = blueprint.workloads_by_site[workload.site] - {workload.name}
-    if workload.data_disks == "iscsi" and not (
-        (workload.guest_layer, workload.direct_storage) == ("guest-cluster", "iscsi")
-        or any("iscsi" in blueprint.workloads[name].attached_arrays for name in others)
-    ):
-        changes |= site_change(blueprint.clusters[workload.cluster], GUESTS_USE_ISCSI, "no")
-    return changes
+    """Return the move of a workload's data off its own LUN."""
+    move = workload_change(workload.name, DISKS, _VIRTUAL_DISKS)
+    return move | changes_ending_guest_iscsi(blueprint, move.items())
+
+
+def changes_ending_guest_iscsi(blueprint: Blueprint, changes: Iterable[Change]) -> Changes:
+    """Return the end of iSCSI in guests at each site whose last users the changes move off it."""
+    moved = {
+        point.label
+        for point, value in changes
+        if (point.question, value) == (DISKS, _VIRTUAL_DISKS)
+        if blueprint.workloads[point.label].data_disks == "iscsi"
+    }
+
+    def still_uses_iscsi(name: str) -> bool:
+        workload = blueprint.workloads[name]
+        if name in moved:
+            return (workload.guest_layer, workload.direct_storage) == ("guest-cluster", "iscsi")
+        return "iscsi" in workload.attached_arrays
+
+    return {
+        Point("site", (site,), GUESTS_USE_ISCSI): "no"
+        for site in sorted({blueprint.workloads[name].site for name in moved})
+        if not any(map(still_uses_iscsi, blueprint.workloads_by_site[site]))
+    }
 
 
 def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Changes]:
@@ -97,8 +114,7 @@ def _changes_for_resilient_storage(cluster: Cluster, row: Row) -> Iterator[Chang
     empties_building = has_lone_host and row.event in (Event.HOST, Event.MAINTENANCE)
     if empties_building:
         yield site_change(cluster, "host_count", _TWO_IN_EACH_BUILDING)
-    switches_volumes = any(step.mechanism is Mechanism.SWITCH_VOLUMES for step in row.chain)
-    if empties_building or switches_volumes or row.event is Event.SITE:
+    if empties_building or row.event is Event.SITE:
         synchronous = site_change(cluster, "places.replication", cluster.storage.replication_method)
         yield synchronous
         yield synchronous | site_change(cluster, "places.round_trip", "up-to-5")

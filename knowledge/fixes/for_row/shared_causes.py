@@ -16,7 +16,9 @@ from knowledge.estate.assessment.grouping import (
 )
 from knowledge.estate.assessment.model import Row
 from knowledge.estate.blueprint.backup import INTERVAL, LOG_INTERVAL
+from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import AGE
+from knowledge.fixes.candidates.platforms import changes_ending_guest_iscsi
 from knowledge.fixes.for_row.cure_trials import Cure, allowed_candidate_changes
 from knowledge.search.changes import Change, Point
 from knowledge.search.trials import MISSED, advice_after
@@ -43,20 +45,20 @@ def extend_cure_to_same_cause(advice: Advice, rows: Sequence[Row], cure: Cure) -
     others = [*_like_changes_for_other_systems(advice, rows, cure)] if is_shared else []
     if others:
         # One trial for all, so that the work does not grow with the number of systems.
-        trial = advice_after(advice, _joined(rows, changes, others).changes)
+        trial = advice_after(advice, _joined(advice, rows, changes, others).changes)
         missed = {row.key for row in assessment_of(trial).rows if row.status in MISSED}
         others = [other for other in others if missed.isdisjoint(row.key for row in other.rows)]
-    return _joined(rows, changes, others)
+    return _joined(advice, rows, changes, others)
 
 
 def _joined(
-    rows: Sequence[Row], changes: Sequence[Change], others: Sequence[SharedCure]
+    advice: Advice, rows: Sequence[Row], changes: Sequence[Change], others: Sequence[SharedCure]
 ) -> SharedCure:
+    joined = [*changes, *(change for other in others for change in other.changes)]
+    joined += changes_ending_guest_iscsi(blueprint_of(advice), joined).items()
     return SharedCure(
         rows=(*rows, *(row for other in others for row in other.rows)),
-        changes=strictest_change_per_answer(
-            (*changes, *(change for other in others for change in other.changes))
-        ),
+        changes=strictest_change_per_answer(joined),
     )
 
 
