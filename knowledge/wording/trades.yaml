@@ -87,6 +87,7 @@ all-controllers-inside.second-site: {en: "Add one as a VM at the other site.", j
 all-controllers-inside.second-site.note: {en: "It needs no server of its own.", ja: "専用のサーバーは不要である。"}
 all-controllers-inside.azure: {en: "Add one as a VM in Azure.", ja: "Azure に仮想マシンとして 1 台追加する。"}
 all-controllers-inside.azure.note: {en: "A failover to Azure needs it anyway. The site reaches it only over the VPN.", ja: "Azure への切り替えにも必要である。サイトからは VPN 経由でのみ接続できる。"}
+all-controllers-inside.withdraw: {en: "Do without it, since the design no longer has that cluster.", ja: "対象のクラスターがなくなったため、追加を取りやめる。"}
 all-controllers-inside.owned: {en: "Use one that already runs there.", ja: "サイト内で稼働中のものを使用する。"}
 all-controllers-inside.owned.note: {en: "No server is ordered for it.", ja: "サーバーの購入は不要である。"}
 exchange-without-dag: {en: Mail servers, ja: メール サーバーの冗長化}

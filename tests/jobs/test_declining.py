@@ -265,6 +265,23 @@ def test_the_server_outside_a_cluster_goes_with_that_cluster_unless_it_was_signe
 
 
 @sweep
+def test_a_chosen_server_is_no_longer_recommended_once_its_cluster_is_gone():
+    clustered = edited(undecided(stored("cluster-is-gone")), "outage: 4 h", "outage: 15 min")
+    without = edited(clustered, "- name: Office\n", "- name: Office\n  local_controller: listed\n")
+    chosen = taken(without, "all-controllers-inside", "small-server")
+    revision = "We now recommend: Do without it, since the design no longer has that cluster."
+    assert revision not in report(assess(chosen), "en")
+    standalone = edited(chosen, "outage: 15 min", "outage: 4 h")
+    advice = assess(standalone).advice
+    for state in (standalone, signed(advice, "1.0", advice.as_of)):
+        assert revision in report(assess(state), "en")
+    withdrawn = reopened(taken(standalone, "all-controllers-inside", "withdraw"))
+    assert withdrawn.assessment.status == "met"
+    assert Kind.SMALL_SERVER not in kinds_ordered(withdrawn.advice)
+    assert not withdrawn.advice.design.own_words.replies
+
+
+@sweep
 def test_the_designs_stay_compared_after_any_decision():
     design = edited(undecided(stored("cluster-is-gone")), "outage: 4 h", "outage: 15 min")
     advice = assess(design).advice

@@ -14,7 +14,12 @@ from facts.versions.recorded_choices import values_still_set
 from knowledge.advice import Advice
 from knowledge.customer_decisions.asking.decisions import decisions_besides_misses
 from knowledge.customer_decisions.asking.named_choices import choices_of
-from knowledge.customer_decisions.asking.trade_options import build_trade
+from knowledge.customer_decisions.asking.trade_options import (
+    ALL_INSIDE,
+    SECOND_SITE,
+    SMALL_SERVER,
+    build_trade,
+)
 from knowledge.customer_decisions.kinds import Trade
 from knowledge.customer_decisions.records.replies import NumberedDecision, numbered_decisions
 from knowledge.customer_decisions.records.taken_fixes import taken_fixes
@@ -26,6 +31,7 @@ from knowledge.per_advice import ChangeOfWords, cached_for
 from knowledge.plan import budget
 from knowledge.plan.planning import causes_raised_by_withdrawal, plan_with_accepted_misses
 from knowledge.search.changes import Point
+from knowledge.search.trade_recommendations import rows_made_worse
 from knowledge.tables.choices import trades_by_topic
 
 _SPARE_IDS = ("cure", "cure-2", "cure-3", "cure-4")
@@ -55,12 +61,25 @@ def _with_choice_withdrawn(advice: Advice, numbered: NumberedDecision) -> Iterat
     taken = next(choice for choice in choices if choice.is_current)
     is_fix = decision.topic in CURED_TOPICS
     recorded = taken_fixes(advice).get(numbered.id) if is_fix else None
-    if recorded and recorded.is_needless:
+    if (recorded and recorded.is_needless) or _has_outlived_its_cluster(advice, numbered):
         yield replace(taken, is_recommended=False)
         yield Choice(WITHDRAW, is_recommended=True, withdraws=numbered.id)
         return
     is_outdated = bool(recorded and recorded.is_outdated)
     yield from _taken_choice_and_others(advice, numbered, taken, is_outdated=is_outdated)
+
+
+def _has_outlived_its_cluster(advice: Advice, numbered: NumberedDecision) -> bool:
+    """Return whether a controller was added outside a cluster that is gone, and is needless now.
+
+    One that was only proposed goes with the cluster. A chosen one is an answer in the design.
+    """
+    decision, blueprint = numbered.decision, blueprint_of(advice)
+    is_added = decision.topic == ALL_INSIDE and decision.current in (SMALL_SERVER, SECOND_SITE)
+    clusters = (cluster for site in decision.sites for cluster in blueprint.clusters_at(site))
+    if not is_added or any(cluster.clustered for cluster in clusters):
+        return False
+    return not rows_made_worse(advice, advice_before_choice(advice, numbered.id))
 
 
 def _taken_choice_and_others(

@@ -391,7 +391,9 @@ def choice_instruction(
     if decision.is_postponed and not choice.is_current:
         return words.decision_phrase("postponed")
     if choice.id == kinds.WITHDRAW:
-        return phrase("trades.withdraw", language)
+        return first_existing_phrase(
+            (f"trades.{decision.topic}.withdraw", "trades.withdraw"), language
+        )
     if isinstance(decision, kinds.Fault) and choice.fix:
         return FixWriter(NetFix(choice.fix), language).label(with_risks=not is_assessed)
     return join_sentences([_choice_label(words, decision, choice)], language)
