@@ -52,7 +52,7 @@ class Entity:
     named_after: str = field(default="", compare=False)
     role_name: str = field(default="", compare=False)
     assumed: Mapping[str, Value] = field(default_factory=dict)
-    typical_size: bool = field(default=False, compare=False)
+    typical_size: bool = False
     today: Mapping[str, Value | None] = field(default_factory=dict)
     imported_name: str = field(default="", compare=False)
     specified: Mapping[str, Value] | None = None

@@ -160,11 +160,7 @@ class IncrementalWriter:
 
     def _cached_workload_yaml(self, workload: Entity) -> str:
         previous, text = self._written.get(workload.name, (None, ""))
-        if (
-            previous is None
-            or previous != workload
-            or previous.typical_size != workload.typical_size
-        ):
+        if previous != workload:
             text = write(Design(workloads=(workload,))).partition("\nworkloads:\n")[2]
         return text
 

@@ -37,11 +37,6 @@ def size_questions_still_at_preset(workload: Entity) -> tuple[str, ...]:
     )
 
 
-def has_only_preset_sizes(workload: Entity) -> bool:
-    """Return whether a workload still has all the preset sizes of its role."""
-    return size_questions_still_at_preset(workload) == QUESTIONS
-
-
 def with_edited_questions_confirmed(workload: Entity, edits: Mapping[str, Value | None]) -> Entity:
     """Return the workload with the edited questions no longer marked as presets.
 

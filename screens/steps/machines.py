@@ -10,7 +10,7 @@ from facts.design import Entity
 from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
 from facts.visible_text import normalise_for_comparison, spell_out_invisible_characters
-from knowledge.tables.typical_sizes import COMMON, TYPICAL, has_only_preset_sizes
+from knowledge.tables.typical_sizes import COMMON, TYPICAL, size_questions_still_at_preset
 from screens.common.summary_text import short_escaped_name_list
 from screens.inventory import scope, upload
 from screens.inventory.search_box import show_machine_search_box
@@ -212,8 +212,16 @@ def _show_workload_row(workload: Entity) -> None:
     with last.container(
         horizontal=True, horizontal_alignment="right", vertical_alignment="center", gap="xsmall"
     ):
-        if has_only_preset_sizes(workload):
-            st.markdown(f":gray-badge[{ui_text('screens.step.typical')}]", width="content")
+        if typical := size_questions_still_at_preset(workload):
+            # Typing the same figure again is no edit, so a size that is right needs a button.
+            st.button(
+                f":gray-badge[{ui_text('screens.step.typical')}]",
+                key=f"{place.widget_key}\nconfirm-sizes",
+                help=ui_text("screens.step.typical.confirm"),
+                type="tertiary",
+                on_click=selection.commit_answer_edits,
+                args=(place, {question: workload.answers[question] for question in typical}),
+            )
         show_remove_button(place, CELL.scope)
 
 

@@ -6,7 +6,7 @@ from facts import tiers
 from facts.design_file import parse, write
 from facts.question_bank import by_id
 from hyperv_ha_advisor import assess
-from knowledge.tables.typical_sizes import TYPICAL, has_only_preset_sizes
+from knowledge.tables.typical_sizes import TYPICAL
 from knowledge.text.catalogue import LANGUAGES
 from screens.session.design_edits import (
     Place,
@@ -22,6 +22,7 @@ from screens.session.role_edits import (
     with_workload_product_changed,
 )
 from screens.session.tier_edits import with_default_tiers_if_none
+from tests.support.designs.preset_designs import has_only_preset_sizes
 from tests.support.designs.sized_designs import AS_OF
 from tests.support.screens.screen_driver import answer, asking, design_of, example, key, opened
 

@@ -13,7 +13,7 @@ from facts.design_file import IncrementalWriter, parse, write
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.comparison.edits import Edit, edits_between
 from knowledge.search.proposals.variants import propose, recommended
-from knowledge.tables.typical_sizes import COMMON, has_only_preset_sizes
+from knowledge.tables.typical_sizes import COMMON
 from screens.session.design_edits import (
     with_answers_at_place,
     with_copies_of_workload,
@@ -25,7 +25,15 @@ from screens.session.tier_edits import (
     adjust_tier_presets_to_changed_locations,
     move_selection_to_tier,
 )
-from tests.support.designs.preset_designs import AS_OF, FILES, FOUR, SITE, TYPED, with_roles
+from tests.support.designs.preset_designs import (
+    AS_OF,
+    FILES,
+    FOUR,
+    SITE,
+    TYPED,
+    has_only_preset_sizes,
+    with_roles,
+)
 from tests.support.screens.screen_driver import answer, design_of, key, opened
 
 RTO = "tolerated.outage"
@@ -143,6 +151,24 @@ def test_sizes_are_typical_only_if_they_came_with_a_role():
     )
     changed, name = with_workload_product_changed(FOUR, "File server", "exchange", "en")
     assert has_only_preset_sizes(saved(changed).workload(name))
+
+
+@pytest.mark.sweep
+def test_real_sizes_that_equal_the_presets_can_be_confirmed():
+    def confirm_buttons():
+        return [button for button in at.button if (button.key or "").endswith("confirm-sizes")]
+
+    partly_typed = with_answers_at_place(FOUR, FILES, {"disk_gb": 750})
+    at = opened("en", partly_typed, "machines", answers=False)
+    assert "typical values" in report(recommended(design_of(at), AS_OF), "en")
+    for left in reversed(range(len(FOUR.workloads))):
+        confirm_buttons()[0].click().run()
+        assert len(confirm_buttons()) == left
+    confirmed = saved(design_of(at))
+    assert [workload.answers for workload in confirmed.workloads] == [
+        workload.answers for workload in partly_typed.workloads
+    ]
+    assert "typical values" not in report(recommended(confirmed, AS_OF), "en")
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,7 @@ deciding.survive.service: {en: "In which systems must a failed application be de
 deciding.survive.service.how: {en: "Only affected systems are listed. By default, a host cluster does not notice that a service inside a VM has stopped.", ja: 回答によって結果が変わるシステムだけを表示しています。ホスト クラスターは、既定では仮想マシン内のサービスの停止を検知しません。}
 deciding.disks: {en: "{name}: which shared disks can its guests reach?", ja: "{name}: ゲストから使用できる共有ディスクはどれですか"}
 step.typical: {en: typical, ja: 目安}
+step.typical.confirm: {en: "Click to confirm that these sizes are the real ones.", ja: "実際のサイズと一致している場合は、クリックして確定します。"}
 step.pages: {en: Page, ja: ページ}
 step.page: {en: "Page {page} of {pages}", ja: "{page} / {pages} ページ"}
 

@@ -1,5 +1,7 @@
 """Designs whose roles bring presets, and one that is typed without them."""
 
+from facts.design import SIZES
+from knowledge.tables.typical_sizes import size_questions_still_at_preset
 from screens.session.design_edits import Place, blank_design
 from screens.session.role_edits import with_new_workload_for_product
 
@@ -21,3 +23,7 @@ def with_roles(*products):
 
 
 FOUR = with_roles("ad-domain-controller", "file-server", "sql-server", "web-server")
+
+
+def has_only_preset_sizes(workload):
+    return size_questions_still_at_preset(workload) == SIZES

@@ -7,7 +7,7 @@ from facts.answers import GIVEN
 from facts.design_file import parse, write
 from hyperv_ha_advisor import assess
 from knowledge.reasoning.resolved_answers import resolve_all_answers
-from knowledge.tables.typical_sizes import has_only_preset_sizes
+from tests.support.designs.preset_designs import has_only_preset_sizes
 
 TEXT = (Path(__file__).parent / "signed.yaml").read_text(encoding="utf-8")
 DESIGN = parse(TEXT).design
