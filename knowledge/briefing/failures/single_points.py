@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from math import inf
 
@@ -78,7 +78,13 @@ class SinglePoint:
 @per_advice()
 def single_points_of_failure(advice: Advice) -> tuple[SinglePoint, ...]:
     """Return the single points of failure, found in the failures that the assessment simulates."""
-    return tuple(_find_single_points(briefing_of(advice)))
+    return tuple(_find_single_points(briefing_of(advice), _recoveries_beyond_host_failure))
+
+
+@per_advice()
+def single_points_to_decide(advice: Advice) -> tuple[SinglePoint, ...]:
+    """Return the points without those that a cluster's own fault hides, which keeps their ids."""
+    return tuple(_find_single_points(briefing_of(advice), _recoveries_slower_than_host_failure))
 
 
 def stopped_as_long_before(point: SinglePoint, *, before: Advice, after: Advice) -> bool:
@@ -93,7 +99,7 @@ def stopped_as_long_before(point: SinglePoint, *, before: Advice, after: Advice)
         earlier = was.worst_recoveries_after_failure_at_site(old_failures[site])
         is_as_long = [
             not _has_longer_outage(recovery.cell, earlier[recovery.workload].cell)
-            for recovery in _recoveries_slower_than_host_failure(now, new_failures[site])
+            for recovery in _recoveries_beyond_host_failure(now, new_failures[site])
             if recovery.workload in earlier
         ]
         if not (is_as_long and all(is_as_long)):
@@ -109,12 +115,11 @@ def _failures_by_part_and_site(briefing: Briefing) -> dict[Incident, dict[str, F
     return {part: {failure.site: failure for failure in by_part.get(part, ())} for part in PARTS}
 
 
-def _find_single_points(briefing: Briefing) -> Iterator[SinglePoint]:
+def _find_single_points(
+    briefing: Briefing, stopped_by: Callable[[Briefing, Failure], list[Recovery]]
+) -> Iterator[SinglePoint]:
     for part, at_sites in _failures_by_part_and_site(briefing).items():
-        stopped = {
-            site: _recoveries_slower_than_host_failure(briefing, failure)
-            for site, failure in at_sites.items()
-        }
+        stopped = {site: stopped_by(briefing, failure) for site, failure in at_sites.items()}
         if sites := tuple(site for site in briefing.sites if stopped.get(site)):
             worse = [recovery for site in sites for recovery in stopped[site]]
             down = (
@@ -145,6 +150,25 @@ def _affects_platform_or_controller(failure: Failure) -> bool:
     No other failure can stop a system, so it need not be simulated for each workload.
     """
     return bool(failure.causes) or failure.goes_on != YES or failure.id == Incident.CONTROLLER
+
+
+def _recoveries_beyond_host_failure(briefing: Briefing, failure: Failure) -> list[Recovery]:
+    """Return the slower recoveries, and what stays down on a cluster for another cause.
+
+    A cluster that lacks memory or votes does not survive a host failure either. That fault gets
+    its own fix, and does not make its only array any safer.
+    """
+    slower = _recoveries_slower_than_host_failure(briefing, failure)
+    if "host-down" in failure.causes:
+        return slower
+    blueprint, after_host = briefing.blueprint, briefing.recoveries_by_workload(Incident.HOST)
+    return slower + [
+        recovery
+        for name, recovery in briefing.worst_recoveries_after_failure_at_site(failure).items()
+        if blueprint.clusters[blueprint.workloads[name].cluster].clustered
+        if _worst_outage_seconds(after_host[name].cell) == inf
+        if _worst_outage_seconds(recovery.cell) == inf and recovery.own_way is not Way.NO_ROOM
+    ]
 
 
 def _recoveries_slower_than_host_failure(briefing: Briefing, failure: Failure) -> list[Recovery]:

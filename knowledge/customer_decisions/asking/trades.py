@@ -16,7 +16,7 @@ from facts.versions.earlier_defaults import KEEP_LOCAL, SITE_LOSS
 from knowledge.advice import Advice
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.local_backups import backups_lost_with_site
-from knowledge.briefing.failures.single_points import SinglePoint, single_points_of_failure
+from knowledge.briefing.failures.single_points import SinglePoint, single_points_to_decide
 from knowledge.briefing.grouping import group_by_key
 from knowledge.customer_decisions.asking.described_points import (
     trade_on_ageing_hosts,
@@ -188,7 +188,7 @@ def _trade_on_replicas_as_backup(advice: Advice) -> Iterator[Trade]:
 
 
 def _trades_on_single_points(advice: Advice) -> Iterator[Trade]:
-    for point in single_points_of_failure(advice):
+    for point in single_points_to_decide(advice):
         if point.part is Incident.SWITCH:
             sites = point.sites
         elif point.part is Incident.ISOLATION and _only_lacks_controller(advice, point):

@@ -27,7 +27,7 @@ from facts.sections.own_words import (
 from facts.sections.signatures import words_of_key
 from facts.versions.recorded_choices import design_agrees_with, values_still_set
 from knowledge.advice import Advice
-from knowledge.briefing.failures.single_points import single_points_of_failure
+from knowledge.briefing.failures.single_points import single_points_to_decide
 from knowledge.customer_decisions.asking import described_points
 from knowledge.customer_decisions.asking.decisions import customer_decisions_for
 from knowledge.customer_decisions.kinds import Conditional, Trade
@@ -272,7 +272,7 @@ def _open_ids_replacing(advice: Advice, stored_id: str) -> Iterator[str]:
 def decisions_on_single_points(advice: Advice) -> Iterator[Trade]:
     """Yield the single points as release 1.6 asked about them, so that its answers are kept."""
     accept = Choice(ACCEPT, is_current=True, is_recommended=True)
-    for point in single_points_of_failure(advice):
+    for point in single_points_to_decide(advice):
         yield Trade(
             (accept,),
             topic=point.kind,
