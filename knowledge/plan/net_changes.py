@@ -46,6 +46,8 @@ _RAISED_LIKE_SIZES = (CLUSTER_PLAN, "s2d.network", "adapters_speed", "host_relea
 """The first step that raises one of these fails without it, whatever a later step makes of it."""
 _NEW_OFFSITE_COPY = (OFFSITE_BACKUP, NEW_STORE)
 """Without these answers the backup would count as existing, so no trial shows their need."""
+_WITHOUT_SECOND_NODE = ("instances", None)
+"""It goes with its guest cluster, even where one VM more would cost nothing."""
 Fixes = dict[int, Fix]
 """The recommended fixes in the order of the plan, by the place at which the search found them."""
 
@@ -164,6 +166,7 @@ def _separate_changes(fix: Fix) -> Iterator[list[Point]]:
         for point, value in fix.changed_answers.items()
         if not (is_recovery_target(point) or _is_guest_of_upgraded_product(fix, point))
         if not follows_from_joined_domains(fix, point) and point.question not in _NEW_OFFSITE_COPY
+        if (point.question, value) != _WITHOUT_SECOND_NODE
     ).values()
 
 

@@ -228,7 +228,7 @@ def _guest_quorum_setting_cells(context: Context, name: str) -> Cells | None:
         what=guest_cluster_witness_text(workload, context.language, "settings.members"),
     )
     standbys = sum(vm.cluster != workload.cluster for vm in workload.members_and_standbys_in_group)
-    if standbys and not group.remote_votes and workload.deployment == "ag":
+    if standbys and not group.remote_votes:
         value = context.text("settings.members.voteless", members=value, count=standbys)
     if site := dag_site_needing_alternate_witness(context.blueprint, workload):
         value = context.text("settings.members.alternate", members=value, site=escape(site))

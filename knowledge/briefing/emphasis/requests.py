@@ -53,16 +53,22 @@ def refused_request_given_up(advice: Advice, decision: DecisionTaken) -> Option 
     """Return the option that was requested for a system until a fix replaced it, or None.
 
     The fix overwrites the request, so only the record of the choice still has it. The option
-    counts while the rules still bar it.
+    counts while the rules still bar it, unless they do so because of the fix itself: a guest
+    cluster was not given up for lack of the second node that went with it.
     """
     if decision.subject != "workload":
         return None
-    address = ("workload", (decision.name,), DECISIONS[decision.topic].wish)
-    replaced = {
-        answer.replaced
-        for reply in advice.design.own_words.replies.values()
-        for answer in (*reply.changes, *reply.side_changes)
-        if (answer.entity, answer.names, answer.question) == address and not answer.kind
-    }
-    barred = (option for option in decision.options if option.verdict.is_barring)
-    return next((option for option in barred if option.id in replaced), None)
+    for reply in advice.design.own_words.replies.values():
+        replaced = {
+            answer.question: answer.replaced
+            for answer in (*reply.changes, *reply.side_changes)
+            if (answer.entity, answer.names) == ("workload", (decision.name,)) and not answer.kind
+        }
+        request = replaced.pop(DECISIONS[decision.topic].wish, None)
+        for option in decision.options:
+            if option.id == request and option.verdict.is_barring:
+                facts = (fact for key in option.objections for fact in advice.reasons[key].facts)
+                read = (question for fact in facts for question in (fact.question, *fact.reference))
+                if replaced.keys().isdisjoint(read):
+                    return option
+    return None
