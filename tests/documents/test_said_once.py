@@ -65,7 +65,8 @@ class TestHealthCheck:
     def test_the_risks_repeat_no_row_or_open_decision(self):
         section = chapter(rationale(HEALTH_CHECK), "Risks that remain")
         assert [row["Risk"] for row in rows(section, "Risk")] == [
-            "Any database in a replicated VM can lose its latest changes"
+            "The storage system is a single point of failure",
+            "Any database in a replicated VM can lose its latest changes",
         ]
         assert "see No. 1, 2, 4, 5 and 6 in the summary" in section
 

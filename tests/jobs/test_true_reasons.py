@@ -94,6 +94,23 @@ def test_the_dialog_of_a_memory_cure_does_not_blame_it_for_any_risk():
     assert_dialog_has_changed_risks(preview)
 
 
+def test_the_dialog_of_a_replica_does_not_blame_it_for_the_switch_that_was_there_before():
+    text = """
+    schema: 1
+    sites:
+    - {name: S, standing: yes, host_release: 2025, host_count: 2, switches: 1,
+       wishes: {platform: standalone}}
+    workloads:
+    - {name: A, site: S, product: other, tolerated: {outage: 4 h}, wishes: {second_copy: %s}}
+    """
+    before, after = (
+        fresh_advice(parse(text % copy).design) for copy in ("nothing", "hyper-v-replica")
+    )
+    assert Incident.SWITCH in parts_at_risk(after).keys() - parts_at_risk(before).keys()
+    listed = (value.value for line in preview_change(before, after).risks for value in line.values)
+    assert "single-switch" not in {risk.kind for risk in listed if risk}
+
+
 @pytest.mark.parametrize("storage", ["iscsi", "fc-san"])
 @pytest.mark.parametrize("fault", [{"host_installed_memory": 96}, {"wishes.witness": "nothing"}])
 def test_a_cluster_that_survives_no_host_failure_keeps_its_other_single_points(storage, fault):
