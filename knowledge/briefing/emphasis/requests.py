@@ -58,17 +58,20 @@ def refused_request_given_up(advice: Advice, decision: DecisionTaken) -> Option 
     """
     if decision.subject != "workload":
         return None
+    barred = {option.id: option for option in decision.options if option.verdict.is_barring}
     for reply in advice.design.own_words.replies.values():
         replaced = {
             answer.question: answer.replaced
             for answer in (*reply.changes, *reply.side_changes)
             if (answer.entity, answer.names) == ("workload", (decision.name,)) and not answer.kind
         }
-        request = replaced.pop(DECISIONS[decision.topic].wish, None)
-        for option in decision.options:
-            if option.id == request and option.verdict.is_barring:
-                facts = (fact for key in option.objections for fact in advice.reasons[key].facts)
-                read = (question for fact in facts for question in (fact.question, *fact.reference))
-                if replaced.keys().isdisjoint(read):
-                    return option
+        option = barred.get(replaced.pop(DECISIONS[decision.topic].wish, ""))
+        if option and replaced.keys().isdisjoint(_questions_behind_objections(advice, option)):
+            return option
     return None
+
+
+def _questions_behind_objections(advice: Advice, option: Option) -> set[str]:
+    """Return the questions that the objections read, directly or as the key of a support table."""
+    facts = (fact for objection in option.objections for fact in advice.reasons[objection].facts)
+    return {question for fact in facts for question in (fact.question, *fact.reference)}

@@ -78,7 +78,7 @@ class SinglePoint:
 @per_advice()
 def single_points_of_failure(advice: Advice) -> tuple[SinglePoint, ...]:
     """Return the single points of failure, found in the failures that the assessment simulates."""
-    return tuple(_find_single_points(briefing_of(advice), _recoveries_beyond_host_failure))
+    return tuple(_find_single_points(briefing_of(advice), _recoveries_showing_single_point))
 
 
 @per_advice()
@@ -99,7 +99,7 @@ def stopped_as_long_before(point: SinglePoint, *, before: Advice, after: Advice)
         earlier = was.worst_recoveries_after_failure_at_site(old_failures[site])
         is_as_long = [
             not _has_longer_outage(recovery.cell, earlier[recovery.workload].cell)
-            for recovery in _recoveries_beyond_host_failure(now, new_failures[site])
+            for recovery in _recoveries_showing_single_point(now, new_failures[site])
             if recovery.workload in earlier
         ]
         if not (is_as_long and all(is_as_long)):
@@ -152,7 +152,7 @@ def _affects_platform_or_controller(failure: Failure) -> bool:
     return bool(failure.causes) or failure.goes_on != YES or failure.id == Incident.CONTROLLER
 
 
-def _recoveries_beyond_host_failure(briefing: Briefing, failure: Failure) -> list[Recovery]:
+def _recoveries_showing_single_point(briefing: Briefing, failure: Failure) -> list[Recovery]:
     """Return the slower recoveries, and what stays down on a cluster for another cause.
 
     A cluster that lacks memory or votes does not survive a host failure either. That fault gets
