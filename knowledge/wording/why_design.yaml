@@ -100,6 +100,10 @@ methods.host-loss: {en: "We compared these methods of protection against a host 
 methods.host-loss.given-room: {en: "We compared these methods of protection against a host failure, assuming enough capacity:", ja: "ホスト障害に対する保護方式の比較 (容量が足りる場合)"}
 methods.host-loss.for: {en: "We compared these methods of protecting {whom} against a host failure:", ja: "ホスト障害に対する保護方式の比較 ({whom})"}
 methods.host-loss.for.given-room: {en: "We compared these methods of protecting {whom} against a host failure, assuming enough capacity:", ja: "ホスト障害に対する保護方式の比較 ({whom}、容量が足りる場合)"}
+methods.host-loss.given-change: {en: "Without No. {numbers}, a host failure can stop the whole cluster. We therefore compared these methods of protection as they would work after that change:", ja: "ホスト障害に対する保護方式の比較 (No. {numbers} を実施した場合)"}
+methods.host-loss.given-room.given-change: {en: "Without No. {numbers}, a host failure can stop the whole cluster. We therefore compared these methods of protection as they would work after that change, assuming enough capacity:", ja: "ホスト障害に対する保護方式の比較 (No. {numbers} を実施し、容量が足りる場合)"}
+methods.host-loss.for.given-change: {en: "Without No. {numbers}, a host failure can stop the whole cluster. We therefore compared these methods of protecting {whom} as they would work after that change:", ja: "ホスト障害に対する保護方式の比較 ({whom}、No. {numbers} を実施した場合)"}
+methods.host-loss.for.given-room.given-change: {en: "Without No. {numbers}, a host failure can stop the whole cluster. We therefore compared these methods of protecting {whom} as they would work after that change, assuming enough capacity:", ja: "ホスト障害に対する保護方式の比較 ({whom}、No. {numbers} を実施し、容量が足りる場合)"}
 methods.site-loss: {en: "We compared these methods of protection against the loss of the site:", ja: "サイト被災に対する保護方式の比較"}
 methods.site-loss.given-room: {en: "We compared these methods of protection against the loss of the site, assuming enough capacity:", ja: "サイト被災に対する保護方式の比較 (容量が足りる場合)"}
 methods.site-loss.for: {en: "We compared these methods of protecting {whom} against the loss of the site:", ja: "サイト被災に対する保護方式の比較 ({whom})"}

@@ -12,6 +12,7 @@ from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.checks import workload_statuses_in_event
 from knowledge.briefing.emphasis.focus import workloads_with_strictest_host_outage_limit
 from knowledge.briefing.protection import Safeguard, protections_by_workload
+from knowledge.customer_decisions.page_one.quorum_fix import open_quorum_fix
 from knowledge.estate.blueprint.model import CONTROLLER, Event, Requirement, Workload
 from knowledge.search.methods.designs import chosen_method
 from knowledge.search.methods.rows import vendor_support_for_method
@@ -36,6 +37,8 @@ class Case(NamedTuple):
 
     names: list[str]
     table: MethodTable
+    assumed_number: int | None = None
+    """The open recommendation that the table takes as carried out."""
 
 
 class MethodTrial(NamedTuple):
@@ -179,8 +182,10 @@ def group_strictest_workloads_into_cases(
                 _memory_of_largest_vm(workload),
             ),
         )
-        table = method_table_to_read(context.advice, slowest.name, context.text("methods.new-site"))
-        cases.append(Case([workload.name for workload in group], table))
+        fix = open_quorum_fix(context.advice, slowest.cluster) if event is Event.HOST else None
+        number, advice = fix or (None, context.advice)
+        table = method_table_to_read(advice, slowest.name, context.text("methods.new-site"))
+        cases.append(Case([workload.name for workload in group], table, number))
     return cases
 
 

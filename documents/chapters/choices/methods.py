@@ -140,8 +140,11 @@ def _table_of_methods(
     key = f"why_design.methods.{event}"
     key += ".for" if len(products) == 1 else ""
     key += ".given-room" if any(case.table.supposes_room for case in cases) else ""
+    numbers = sorted({case.assumed_number for case in cases if case.assumed_number})
     title = context.text(
-        key, whom=context.display_names(name for case in cases for name in case.names)
+        f"{key}.given-change" if numbers else key,
+        whom=context.display_names(name for case in cases for name in case.names),
+        numbers=context.row_numbers(numbers),
     )
     if not context.has_captions:
         yield title

@@ -1,0 +1,54 @@
+"""The design on which methods are compared while a host failure can stop the whole cluster.
+
+No method protects a VM on a cluster that has lost its quorum, so all of them would look alike.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from knowledge.advice import Advice
+from knowledge.customer_decisions.records.replies import numbered_decisions
+from knowledge.estate.assessment.causes import Cause
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.estate.blueprint.model import Event
+from knowledge.fixes.model import Fault, Fix
+from knowledge.per_advice import ChangeOfWords, per_advice
+from knowledge.plan.declined_changes import advice_after_stored_change, change_to_store
+
+
+class QuorumFix(NamedTuple):
+    """The number of an open recommendation, and the advice with only that change."""
+
+    number: int
+    after: Advice
+
+
+@per_advice(ChangeOfWords.TEXT)
+def open_quorum_fix(advice: Advice, cluster: str) -> QuorumFix | None:
+    """Return the open recommendation that lets a cluster keep its quorum when a host fails."""
+    if not _can_lose_quorum(advice, cluster):
+        return None
+    for numbered in numbered_decisions(advice):
+        fault = numbered.decision
+        if isinstance(fault, Fault) and fault.is_step and _restores_quorum(fault.best_fix, cluster):
+            after = advice_after_stored_change(advice, change_to_store(fault.best_fix))
+            if after and not _can_lose_quorum(after, cluster):
+                return QuorumFix(numbered.number, after)
+    return None
+
+
+def _restores_quorum(fix: Fix, cluster: str) -> bool:
+    """Return whether a fix does so by changing the site, and no system's protection."""
+    if fix.methods or any(point.entity != "site" for point in fix.named):
+        return False
+    return _can_lose_quorum(fix.before, cluster) and not _can_lose_quorum(fix.after, cluster)
+
+
+def _can_lose_quorum(advice: Advice, cluster: str) -> bool:
+    return any(
+        step.cause is Cause.CLUSTER_STOPS
+        for row in assessment_of(advice).rows
+        if row.event is Event.HOST and row.cluster == cluster
+        for step in row.chain
+    )
