@@ -53,7 +53,7 @@ def figures() -> Iterator[Figure]:
     after, before = _reports_in_turns(fixed, office)
     what = "`report`, the office with three fixes taken ÷ before them"
     yield Figure(what, after.seconds / before.seconds, " times", 1, listed=True)
-    what = "accepting a miss, 4 distinct workloads ÷ the first search"
+    what = "reassessing after a risk is accepted, 4 distinct workloads ÷ the first assessment"
     yield Figure(what, _accepting_against_first_search(), " times", 0.6, listed=True)
 
 

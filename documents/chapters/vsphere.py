@@ -64,8 +64,9 @@ def _downtime_sentences(context: Context, figures: MigrationFigures) -> Iterator
     if not figures.converted:
         yield context.text("leaving.summary.not-converted")
         return
+    is_all = figures.converted == figures.moved
     yield context.text(
-        "leaving.summary.converted" + ".all" * (figures.converted == figures.moved),
+        "leaving.summary.converted.all" if is_all else "leaving.summary.converted",
         vms=context.vm_count_text(figures.converted),
     )
     if figures.largest_gb:
@@ -116,7 +117,7 @@ def vsphere_migration_chapter(context: Context) -> Iterator[str]:
 def _row_for_conversion(context: Context, count: int, *, has_others: bool) -> list[str]:
     key = "leaving.converted.others" if has_others else "leaving.converted"
     return [
-        context.text(key + ".one" * (count == 1), count=f"{count:,}"),
+        context.text(f"{key}.one" if count == 1 else key, count=f"{count:,}"),
         context.text("leaving.way.converted"),
         context.with_citations(
             context.text("leaving.down.converted"), guidance()[BEHIND[SWITCHED_OFF]]

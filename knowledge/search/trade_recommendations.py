@@ -63,7 +63,9 @@ def recommendation_for(
             case Circumstance.LAYERS_ALLOWED:
                 return answer_at(advice, _HOUSE_RULE).value == "allow"
             case Circumstance.EXISTING_GUEST_CLUSTER:
-                return all(runs_as_deployed(advice, blueprint.workloads[name]) for name in names)
+                return all(
+                    has_existing_guest_cluster(advice, blueprint.workloads[name]) for name in names
+                )
             case None:
                 return True
 
@@ -97,7 +99,7 @@ def _count_copies_at(blueprint: Blueprint, site: str) -> int:
     return sum(blueprint.vm_owners[vm.workload].site != site for vm in blueprint.machines_at(site))
 
 
-def runs_as_deployed(advice: Advice, workload: Workload) -> bool:
+def has_existing_guest_cluster(advice: Advice, workload: Workload) -> bool:
     """Return whether a guest cluster exists. With a preference and one VM, it is only requested."""
     planned = planned_values_by_question(advice.design.workload(workload.name))
     return (

@@ -1,4 +1,4 @@
-"""Typing, accepting a miss and taking a fix repeat no search, and give what a saved file gives."""
+"""Typing, accepting a risk and applying a fix repeat no search, and agree with a saved file."""
 
 from dataclasses import replace
 

@@ -43,6 +43,12 @@ def not_checked_section(context: Context) -> Iterator[str]:
         lines.append(context.text("limits.ignored", count=f"{len(ignored):,}"))
     else:
         lines += _ignored_answer_lines(context, ignored)
+    limits = (context.text_for_kind(f"limits.{key}") for key in _general_limits(context))
+    yield bullets([*lines, *limits])
+
+
+def _general_limits(context: Context) -> list[str]:
+    """Return the keys of what the advisor never checks, as far as it concerns this design."""
     briefing = briefing_of(context.advice)
     keys = ["times"]
     if any(move.reused for move in vsphere_migrations(context.advice)):
@@ -58,8 +64,7 @@ def not_checked_section(context: Context) -> Iterator[str]:
         keys.append("backup-server")
     # Only a site that leaves vSphere gets a chapter on the move.
     omits_move = builds_new_platform(context.blueprint) and not vsphere_migrations(context.advice)
-    keys += ["licences", "others-and-move" if omits_move else "others"]
-    yield bullets([*lines, *(context.text_for_kind(f"limits.{key}") for key in keys)])
+    return [*keys, "licences", "others-and-move" if omits_move else "others"]
 
 
 def _ignored_answer_lines(context: Context, ignored: list[SetAside]) -> Iterator[str]:

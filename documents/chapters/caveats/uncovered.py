@@ -156,6 +156,10 @@ def _later_states(
 
 def _after_work(context: Context, steps: Sequence[State], effect: str) -> str:
     numbers = context.row_numbers(number for step in steps for number in step.numbers)
-    has_plans = not numbers or any(step.has_other_work for step in steps)
-    work = "-and-".join(["plans"] * has_plans + ["numbers"] * bool(numbers))
+    if not numbers:
+        work = "plans"
+    elif any(step.has_other_work for step in steps):
+        work = "plans-and-numbers"
+    else:
+        work = "numbers"
     return context.text(f"rationale.after.with-{work}", numbers=numbers, effect=escape(effect))

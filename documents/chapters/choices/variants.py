@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from documents.chapters.verdicts import verdict_cell
 from documents.writing.context import Context
@@ -80,19 +80,7 @@ def variant_comparison_section(context: Context) -> Iterator[str]:
             context.text("why_design.variants.s2d") if has_s2d else "",
         ]
     )
-    hosts = "hosts.at" if where else "hosts.all" if len(context.sites) > 1 else "hosts"
-    head = [
-        context.text(f"why_design.column.{key}", sites=where)
-        for key in ("design.at" if where else "design", hosts)
-    ]
-    head += (
-        context.text(
-            f"why_design.column.outage-after{'.at' if is_measured_there else ''}",
-            event=_after_event_text(context, event),
-            sites=where,
-        )
-        for event in outages
-    )
+    head = _column_headings(context, outages, where, is_measured_there=is_measured_there)
     rows = (
         [
             escape(descriptive_variant_name(variant, context.language, sites)),
@@ -105,12 +93,30 @@ def variant_comparison_section(context: Context) -> Iterator[str]:
         ]
         for place, variant in enumerate(variants)
     )
-    head += context.column_headings("cost", "result", area="why_design")
     yield from context.table_with_caption(
         context.text("rationale.section.variants"), head, rows, (1,)
     )
     if basis := variant_cost_basis_text(variants, context.language):
         yield escape(basis) if chosen.design.prices else context.text("why_design.variants.costs")
+
+
+def _column_headings(
+    context: Context, events: Iterable[Event], where: str, *, is_measured_there: bool
+) -> list[str]:
+    """``where`` names the sites at which the variants differ, unless that is all of them."""
+    hosts = "hosts.at" if where else "hosts.all" if len(context.sites) > 1 else "hosts"
+    keys = ("design.at" if where else "design", hosts)
+    outage = "outage-after.at" if is_measured_there else "outage-after"
+    return [
+        *(context.text(f"why_design.column.{key}", sites=where) for key in keys),
+        *(
+            context.text(
+                f"why_design.column.{outage}", event=_after_event_text(context, event), sites=where
+            )
+            for event in events
+        ),
+        *context.column_headings("cost", "result", area="why_design"),
+    ]
 
 
 def licences_of_variants_table(context: Context) -> Iterator[str]:

@@ -92,8 +92,9 @@ def _sentence_on_vms(context: Context, release: str, *, is_today: bool) -> str:
         target, kind, workloads = only
         count = context.count_stated_machines(workload.name for workload in workloads)
         is_assumed = is_replication_assumed(context.advice, (each.name for each in workloads))
+        key = "front_page.runs.replicates.assumed" if is_assumed else "front_page.runs.replicates"
         return context.text(
-            "front_page.runs.replicates" + ".assumed" * is_assumed + ".one" * (listed == 1),
+            f"{key}.one" if listed == 1 else key,
             count=f"{count:,}",
             target=escape(target),
             method=option_label("second_copy", kind, context.language),

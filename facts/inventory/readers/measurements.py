@@ -176,20 +176,32 @@ def _loads_derived_from_hosts(
     """
     busy_hosts = [host for host in hosts if host.busy_cores]
     measured = [(vm.processors or 0, vm.load) for vm in machines if vm.load]
-    is_count_known = all(host.virtual_processors for host in busy_hosts)
     listed = sum(vm.processors or 0 for vm in machines)
     running = max(listed, sum(host.virtual_processors or 0 for host in hosts))
-    if not running or any(load.kind != _MOMENT or not is_count_known for _, load in measured):
+    if not running or (measured and not _may_be_raised(measured, busy_hosts)):
         return {}
     average = 100 * sum(host.busy_cores for host in busy_hosts) / running
-    own_total = sum(count * load.value for count, load in measured)
-    factor = average * sum(count for count, _ in measured) / own_total if own_total else 1
+    factor = _factor_to_reach(average, measured)
     raises_readings = listed == running and round(factor, 3) > 1
     kind = next(host.load.kind for host in busy_hosts if host.load)
     return {
-        position: Measured(
-            min(100, max(0.001, round(vm.load.value * factor if vm.load else average, 3))), kind
-        )
+        position: Measured(_scaled_percent(vm.load, factor, average), kind)
         for position, vm in enumerate(machines)
         if raises_readings or not vm.load
     }
+
+
+def _may_be_raised(measured: Sequence[tuple[int, Measured]], hosts: Sequence[ListedHost]) -> bool:
+    """Return whether all readings are momentary, and every host states its virtual processors."""
+    is_momentary = all(load.kind == _MOMENT for _, load in measured)
+    return is_momentary and all(host.virtual_processors for host in hosts)
+
+
+def _factor_to_reach(average: float, measured: Sequence[tuple[int, Measured]]) -> float:
+    """Return what raises some readings, weighted by their processors, to an average."""
+    own_total = sum(count * load.value for count, load in measured)
+    return average * sum(count for count, _ in measured) / own_total if own_total else 1
+
+
+def _scaled_percent(reading: Measured | None, factor: float, average: float) -> float:
+    return min(100, max(0.001, round(reading.value * factor if reading else average, 3)))

@@ -8,6 +8,7 @@ from enum import StrEnum
 from facts.releases import is_release, is_release_in_range
 from knowledge.estate.assessment.checks.load import has_storage_in_use
 from knowledge.estate.blueprint.model import CONTROLLER, HYPER_V_REPLICA, Blueprint, Cluster
+from knowledge.estate.blueprint.workload import Copy
 from knowledge.estate.planning.shared_disks import shared_disk_gb_by_use
 
 
@@ -45,12 +46,7 @@ def host_replacement(blueprint: Blueprint, cluster: Cluster) -> HostReplacement 
     machines = blueprint.machines_on(cluster.name)
     running = (vm for vm in machines if not (vm.is_replica or vm.is_added_by_design))
     moved = [blueprint.vm_owners[name] for name in dict.fromkeys(vm.workload for vm in running)]
-    copies = {
-        name: copy
-        for name, workload in blueprint.workloads.items()
-        if (copy := workload.copy) and copy.kind == HYPER_V_REPLICA
-        if blueprint.clusters[copy.source].existing and blueprint.clusters[copy.target].existing
-    }
+    copies = _replicas_between_existing_clusters(blueprint)
     return HostReplacement(
         storage=kept_storage(blueprint, cluster),
         moved=tuple(workload.name for workload in moved),
@@ -69,3 +65,12 @@ def kept_storage(blueprint: Blueprint, cluster: Cluster) -> KeptStorage:
     if not (cluster.storage.array_kind and has_storage_in_use(blueprint, cluster)):
         return KeptStorage.NONE
     return KeptStorage.SHARES if cluster.storage.array_kind == "smb3" else KeptStorage.LUNS
+
+
+def _replicas_between_existing_clusters(blueprint: Blueprint) -> dict[str, Copy]:
+    return {
+        name: copy
+        for name, workload in blueprint.workloads.items()
+        if (copy := workload.copy) and copy.kind == HYPER_V_REPLICA
+        if blueprint.clusters[copy.source].existing and blueprint.clusters[copy.target].existing
+    }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.planning.build import blueprint_of
-from knowledge.search.trade_recommendations import runs_as_deployed
+from knowledge.search.trade_recommendations import has_existing_guest_cluster
 
 
 def guest_clusters_with_unordered_storage(advice: Advice) -> list[str]:
@@ -22,5 +22,5 @@ def guest_clusters_with_unordered_storage(advice: Advice) -> list[str]:
         name
         for name in sorted(names)
         if blueprint.workloads[name].guest_layer == "guest-cluster"
-        and not runs_as_deployed(advice, blueprint.workloads[name])
+        and not has_existing_guest_cluster(advice, blueprint.workloads[name])
     ]

@@ -348,17 +348,21 @@ def windows_licence_notes(blueprint: Blueprint, cluster: Cluster) -> Iterator[No
     elif needed.release != cluster.host.release:
         yield _order_note("newer-guests", windows.VERSION, release=needed.release)
         yield _order_note("activation", windows.ACTIVATION)
-    if needed.replicas_only:
-        yield _order_note(
-            "exempt" if terms.windows_assurance else "could-be-exempt", windows.REPLICA_HOST
-        )
-    elif any(vm.role is Role.EXTENDED for vm in blueprint.machines_on(cluster.name)):
-        yield _order_note("extended-not-exempt", windows.REPLICA_HOST)
-    elif any(vm.is_replica for vm in blueprint.machines_on(cluster.name)):
-        yield _order_note("not-exempt", windows.REPLICA_HOST)
+    if exemption := _replica_exemption(blueprint, cluster, replicas_only=needed.replicas_only):
+        yield _order_note(exemption, windows.REPLICA_HOST)
     if needed.by_machine and cluster.name not in terms.datacenter_features:
         least = figure(windows.BY_MACHINE, "cores")
         yield _order_note("by-machine", windows.BY_MACHINE, cores=needed.by_machine, least=least)
+
+
+def _replica_exemption(blueprint: Blueprint, cluster: Cluster, *, replicas_only: bool) -> str:
+    """Return the key of the note on whether hosts with replicas need licences; empty if none."""
+    if replicas_only:
+        return "exempt" if blueprint.terms.windows_assurance else "could-be-exempt"
+    machines = blueprint.machines_on(cluster.name)
+    if any(vm.role is Role.EXTENDED for vm in machines):
+        return "extended-not-exempt"
+    return "not-exempt" if any(vm.is_replica for vm in machines) else ""
 
 
 def _windows_edition_choice_notes(

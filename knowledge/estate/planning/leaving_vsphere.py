@@ -111,10 +111,7 @@ def plan_vsphere_migration(advice: Advice, site: str) -> VsphereMigration | None
     answers = resolved_answers_of(advice).sites[site]
     if answers["vsphere.leaving"].value != "yes":
         return None
-    workloads = [
-        workload for workload in advice.design.workloads if workload.answers.get("site") == site
-    ]
-    workloads.sort(key=lambda workload: workload.name)
+    workloads = _workloads_by_name(advice, site)
     elsewhere = _machine_names_not_on_vsphere(workloads)
     listed = [vm for workload in workloads for vm in workload.machines if _is_on_vsphere(vm)]
     moves = _plan_machine_moves(advice, workloads)
@@ -140,9 +137,7 @@ def plan_vsphere_migration(advice: Advice, site: str) -> VsphereMigration | None
         ways=_names_by_migration_method(moves, {workload for workload, _ in elsewhere}),
         stated=stated,
         plan=plan,
-        left_out=tuple(
-            sorted({machine.workload for machine in loads if machine.size.memory is None})
-        ),
+        left_out=_workloads_with_unknown_memory(loads),
         obstacles=_machine_names_by_obstacle(moves),
         clusters=_vsphere_clusters_without_own_new_cluster(advice, site, listed),
         space=_total_used_and_provisioned_gb(listed),
@@ -154,6 +149,15 @@ def plan_vsphere_migration(advice: Advice, site: str) -> VsphereMigration | None
         stored_gb=_gb_stored_on_vsphere(workloads, listed, loads),
         is_largest_measured=bool(largest and largest.is_measured),
     )
+
+
+def _workloads_by_name(advice: Advice, site: str) -> list[Entity]:
+    at_site = (each for each in advice.design.workloads if each.answers.get("site") == site)
+    return sorted(at_site, key=lambda workload: workload.name)
+
+
+def _workloads_with_unknown_memory(machines: Sequence[PlannedMachine]) -> tuple[str, ...]:
+    return tuple(sorted({vm.workload for vm in machines if vm.size.memory is None}))
 
 
 def _machine_names_not_on_vsphere(workloads: Sequence[Entity]) -> dict[tuple[str, int], str]:

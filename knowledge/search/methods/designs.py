@@ -323,15 +323,24 @@ def _edits_for_site_loss_method(
         edits["second_copy.instances"] = entity.answers.get("second_copy.instances", 1)
     if is_guest_level_method(chosen_method(workload, Event.HOST)):
         return edits
-    if capable and needs_only_one_local_dag_member(entity, workload):
-        edits["instances"] = 1
     if capable:
-        if entity.answers.get(DEPLOYMENT) not in capable:
-            edits[DEPLOYMENT] = None
-        if entity.answers.get(_GUEST_WISH) == "nothing":
-            edits[_GUEST_WISH] = None
+        edits |= _edits_allowing_own_replication(entity, workload, capable)
     elif method != "application" and chosen_method(workload, Event.SITE) == "application":
         edits |= dict.fromkeys(_OF_A_DEPLOYMENT)  # the deployment served only the copy
+    return edits
+
+
+def _edits_allowing_own_replication(
+    entity: Entity, workload: Workload, capable: Collection[str]
+) -> Edits:
+    """Return what lets a single server get one of the ``capable`` deployments."""
+    edits: Edits = {}
+    if needs_only_one_local_dag_member(entity, workload):
+        edits["instances"] = 1
+    if entity.answers.get(DEPLOYMENT) not in capable:
+        edits[DEPLOYMENT] = None
+    if entity.answers.get(_GUEST_WISH) == "nothing":
+        edits[_GUEST_WISH] = None
     return edits
 
 

@@ -88,15 +88,10 @@ def aftermath_sentences(
     is_later = earlier is not None
     told_losses = {_loss_sentence(each.loss, language) for each in earlier or () if _has_loss(each)}
     for place, group in enumerate(groups):
-        start = bool(place) or not is_later
-        whom = systems_text(blueprint, group.workloads, language, start=start)
-        # A later state leaves out the systems that fare as before, so "except" would mislead.
-        if is_later and len(group.workloads) < len(blueprint.workloads):
-            whom = display_name_for_subjects(blueprint, group.workloads, language, start=start)
-        is_told = place > 0 and any(
-            _has_loss(group) and replace(each, loss=group.loss) == group for each in earlier or ()
-        )
-        if not is_told:  # otherwise only its data loss is new
+        is_told = place > 0 and _differs_only_in_loss(group, earlier or ())
+        if not is_told:
+            start = bool(place) or not is_later
+            whom = _subject(blueprint, group.workloads, language, start=start, is_later=is_later)
             yield _sentence_on_group(blueprint, incident, group, whom, language, is_later=is_later)
         if _has_loss(group):
             loss = _loss_sentence(group.loss, language)
@@ -110,6 +105,19 @@ def aftermath_sentences(
         time = _duration(group.outage, language)
         if group.result is Result.RESTORE and incident in PARTS and time:
             yield phrase("rationale.after.downtime", language, time=time)
+
+
+def _subject(
+    blueprint: Blueprint, workloads: Collection[str], language: str, *, start: bool, is_later: bool
+) -> str:
+    # A later state leaves out the systems that fare as before, so "except" would mislead.
+    if is_later and len(workloads) < len(blueprint.workloads):
+        return display_name_for_subjects(blueprint, workloads, language, start=start)
+    return systems_text(blueprint, workloads, language, start=start)
+
+
+def _differs_only_in_loss(group: Affected, earlier: Sequence[Affected]) -> bool:
+    return _has_loss(group) and any(replace(each, loss=group.loss) == group for each in earlier)
 
 
 def _has_loss(group: Affected) -> bool:
@@ -148,7 +156,9 @@ def _sentence_on_group(
     """
     detail = ""
     if group.result in _TIMED:
-        detail = ".elsewhere" * bool(group.site) + ".timed" * bool(group.outage)
+        detail = ".elsewhere" if group.site else ""
+        if group.outage:
+            detail += ".timed"
     elif group.result is Result.RESTORE and group.loss:
         detail = ".unbounded" if group.loss == inf else ".loss"
     is_repaired = incident in (*PARTS, Incident.HOST)

@@ -333,19 +333,26 @@ def licence_count_basis_text(blueprint: Blueprint, items: Collection[Item], lang
     is_beside_hosts = first.is_for_file_server or FOR_SMALL_SERVER in first.details
     if first.kind is not Kind.WINDOWS_LICENCE or is_beside_hosts:
         return ""
+    ordered = sum(item.count for item in items)
+    return _windows_licence_count_basis_text(blueprint, clusters, first, ordered, language)
+
+
+def _windows_licence_count_basis_text(
+    blueprint: Blueprint, clusters: Sequence[Cluster], licence: Item, ordered: int, language: str
+) -> str:
     needs = [
         need
         for need in (windows.windows_licences_needed(blueprint, cluster) for cluster in clusters)
-        if (need.edition, need.release) == (first.of, dict(first.details)["release"])
+        if (need.edition, need.release) == (licence.of, dict(licence.details)["release"])
         and not (need.replicas_only and blueprint.terms.windows_assurance)
     ]
-    in_all = sum(need.total_core_licences(first.of) for need in needs)
-    if sum(item.count for item in items) < in_all:
+    in_all = sum(need.total_core_licences(licence.of) for need in needs)
+    if ordered < in_all:
         return phrase("order.covers.added", language)
     hosts = sum(need.hosts for need in needs)
     key = "order.covers.hosts.one" if hosts == 1 else "order.covers.hosts"
     text = phrase(key, language, n=hosts)
-    if first.of == windows.STANDARD and any(
+    if licence.of == windows.STANDARD and any(
         group.sets > 1 for need in needs for group in need.groups
     ):
         guests = figure(windows.TWO_GUESTS, "machines")

@@ -54,7 +54,7 @@ def cost_text(change: OrderChange, language: str) -> str:
     if change.percent:
         cost = phrase("overview.cost", language, percent=_signed(change.percent))
         return comma_list(filter(None, (text, cost)), language)
-    return phrase("overview.cost.etc", language, items=text) if entries[count:] else text
+    return phrase("overview.cost.etc", language, items=text) if len(entries) > count else text
 
 
 def percent_text(percent: int, language: str) -> str:

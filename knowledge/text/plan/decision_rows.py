@@ -98,7 +98,8 @@ def _head(advice: Advice, numbered: NumberedDecision, language: str) -> RowHead:
         lead = phrase(f"overview.lead.{key}", language)
         text = _choice_name(advice, decision, choice, language)
     subject, is_new = row_heading(advice, numbered, language), listing.is_new(advice, numbered)
-    text = text if split_into_sentences(text, language)[1:] else without_full_stop(text)
+    if len(split_into_sentences(text, language)) <= 1:
+        text = without_full_stop(text)
     return RowHead(subject, miss, standing, lead, text, numbered.is_made, is_new)
 
 

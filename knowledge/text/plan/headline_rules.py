@@ -25,7 +25,7 @@ from knowledge.customer_decisions.page_one.opening import (
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, sources
 from knowledge.reasoning.explain.unfollowed import Unfollowed
-from knowledge.search.trade_recommendations import runs_as_deployed
+from knowledge.search.trade_recommendations import has_existing_guest_cluster
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.refusal_grounds import SourcedText, refusal_sentence
@@ -102,7 +102,7 @@ def _origin_of_guest_cluster(advice: Advice, names: Sequence[str]) -> str:
         return "ours"
     blueprint = blueprint_of(advice)
     workloads = [blueprint.workloads[name] for name in names]
-    if all(runs_as_deployed(advice, workload) for workload in workloads):
+    if all(has_existing_guest_cluster(advice, workload) for workload in workloads):
         return "existing"
     # At a site in operation, the present tense would say that the guest cluster is already built.
     is_in_operation = any(blueprint.clusters[workload.cluster].existing for workload in workloads)

@@ -61,22 +61,25 @@ def _lines(items: Sequence[Item], language: str) -> Iterator[str]:
     items = [item for item in items if item.kind not in (*MINOR_KINDS, Kind.NEW_MACHINE)] or items
     upgrades = [item for item in items if item.change and item.kind in (Kind.UPGRADE, Kind.LINE)]
     others = [item for item in items if item not in upgrades]
-    memory = [item for item in upgrades if item.change and item.change.key.question == _MEMORY]
     by_kind = group_by_key((item.kind, item) for item in others if item.kind not in _NOT_HARDWARE)
     storage = ([item for item in others if item.kind in kinds] for kinds in _STORAGE)
     licences = main_purchases_text([item for item in others if item.kind in _LICENCES], language)
     lines = [
-        *_memory_lines(memory, language),
-        *(
-            main_purchases_text([item], language)
-            for item in sorted(upgrades, key=lambda item: item.kind is Kind.LINE)
-            if item not in memory
-        ),
+        *_upgrade_lines(upgrades, language),
         _listed([by_kind[kind] for kind in Kind if kind in by_kind], language),
         _listed(list(storage), language),
         licences and phrase("front_page.list.licences", language, what=licences),
     ]
     yield from dict.fromkeys(filter(None, lines))
+
+
+def _upgrade_lines(upgrades: Sequence[Item], language: str) -> Iterator[str]:
+    """Yield the lines of the upgrades, with memory first and WAN links last."""
+    memory = [item for item in upgrades if item.change and item.change.key.question == _MEMORY]
+    yield from _memory_lines(memory, language)
+    for item in sorted(upgrades, key=lambda item: item.kind is Kind.LINE):
+        if item not in memory:
+            yield main_purchases_text([item], language)
 
 
 def _listed(groups: Sequence[Sequence[Item]], language: str) -> str:

@@ -131,10 +131,7 @@ class _Result:
         else:
             yield _headline_on_miss(headline, self._language)
             yield self._on_rows("accepted", self._accepted)
-        findings = findings_of(self._advice)
-        kept = [
-            row.numbered.number for row in findings if row.is_built and row.state is State.ACCEPTED
-        ]
+        kept = self._numbers_of_kept_requests()
         yield self._on_rows("kept", kept)
         if denied:
             what = verdict_conditions_text(self._briefing.blueprint, denied, self._language)
@@ -151,6 +148,11 @@ class _Result:
         elif not denied:  # no row tells what is missed
             _, *reasons = design_status_sentences(self._briefing, self._language)
             yield from (reason.text for reason in reasons)
+
+    def _numbers_of_kept_requests(self) -> list[int]:
+        """Return the rows in which the customer keeps a request that the design does not follow."""
+        rows = findings_of(self._advice)
+        return [row.numbered.number for row in rows if row.is_built and row.state is State.ACCEPTED]
 
     def _other_requirements(self, plan: Plan, *, follows_risks: bool) -> Iterator[str]:
         if leaves_only_accepted_misses(self._advice, plan):

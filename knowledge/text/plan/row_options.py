@@ -90,7 +90,8 @@ def _option(
     title, *others = dict.fromkeys([*(steps or [""]), *results])
     line = others
     if listing.surely_needs_review(choice, change):
-        line = steps[1:] or others[:1]  # no part of the change itself waits for the dialog
+        # No part of the change itself waits for the dialog.
+        line = steps[1:] if len(steps) > 1 else others[:1]
     return RowOption(
         choice=choice,
         label=without_full_stop(title),
@@ -125,11 +126,14 @@ def _words(
         whole = [*writer.concessions(), *writer.actions()]
         steps += whole[1:]
         caveats = [*_proviso(writer, language), *(caveat.text for caveat in writer.caveats())]
-    if (fix := listing.fix_of_finding(told.finding) if told else choice.fix) and (
-        listing.introduces_backup(fix)
-    ):
-        caveats.append(phrase("overview.unpriced.backup", language))
+    caveats += _unpriced_backup(choice, told, language)
     return _Words([*steps], [result for result in results if result not in caveats], caveats)
+
+
+def _unpriced_backup(choice: CustomerChoice, told: PlanRow | None, language: str) -> Iterator[str]:
+    fix = listing.fix_of_finding(told.finding) if told else choice.fix
+    if fix and listing.introduces_backup(fix):
+        yield phrase("overview.unpriced.backup", language)
 
 
 def _proviso(writer: FixWriter, language: str) -> Iterator[str]:

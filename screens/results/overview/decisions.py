@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
 import streamlit as st
@@ -40,7 +40,7 @@ def show_findings_before_search(advice: Advice, place: DeltaGenerator) -> DeltaG
 
 def show_decisions(advice: Advice, show_download: Callable[[bool], None]) -> None:
     """Show the list. ``show_download`` is told whether its button is the blue one."""
-    language, decisions = current_language(), numbered_decisions(advice)
+    decisions = numbered_decisions(advice)
     unnumbered = unnumbered_rows.rows_of(advice)
     to_decide = [row.id for row in unnumbered if row.is_to_decide]
     moving_on.correct_open_row(advice, to_decide)
@@ -63,19 +63,29 @@ def show_decisions(advice: Advice, show_download: Callable[[bool], None]) -> Non
     show_download(is_blue_free and not (has_plan_button or is_to_sign))
     if not (unnumbered or decisions):
         st.markdown(ui_text("deciding.none"))
+    _show_rows(advice, unnumbered, None if has_plan_button else head)
+
+
+def _show_rows(
+    advice: Advice,
+    unnumbered: Sequence[unnumbered_rows.UnnumberedRow],
+    place_of_keep_button: DeltaGenerator | None,
+) -> None:
+    """Show the head of every row first, and then what takes longer to work out."""
+    language = current_language()
     bodies: list[tuple[DeltaGenerator | None, Callable[[], None]]] = []
     unpriced = []
     # Row by row, so that the findings wait for no trial of a later row, and a click for one only.
     with st.container(key="decision-rows", gap=None):
         bodies += ((rows.show_row(row.id, row.head).body, row.show_body) for row in unnumbered)
-        for numbered in decisions:
+        for numbered in numbered_decisions(advice):
             cost = known_result(row_cost, advice, numbered.id, language)
             worded = row_head(advice, numbered, language)
             shown = rows.show_row(numbered.id, worded, numbered.number, cost)
             bodies.append((shown.body, partial(options.show_options, advice, numbered)))
             unpriced += [(numbered, shown)] if cost is None else []
-    if not has_plan_button:
-        with head:
+    if place_of_keep_button is not None:
+        with place_of_keep_button:
             _show_keep_button(advice)
     for body, show_body in bodies:
         if body is not None:
