@@ -310,3 +310,23 @@
       platform of NewArray: standalone
       platform of One: standalone
       platform of Asked: standalone
+
+- name: Declining a guest cluster calls for a host cluster only if the system must survive a host failure and does not replicate itself.
+  covers: [host-cluster-fails-over-guests]
+  design: |
+    sites:
+      - {name: Needed, host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}}
+      - {name: NoTarget, host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}}
+      - {name: Replicating, host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}}
+      - {name: Single, host_release: 2022, host_count: 1, shared_storage: {iscsi: yes}}
+    workloads:
+      - {name: A, site: Needed, product: file-server, survive: {host: yes}, wishes: {guest_layer: nothing}}
+      - {name: B, site: NoTarget, product: file-server, survive: {host: no}, wishes: {guest_layer: nothing}}
+      - {name: C, site: Replicating, product: ad-domain-controller, deployment: multi-master, instances: 2, survive: {host: yes}, wishes: {guest_layer: nothing, host_layer: nothing}}
+      - {name: D, site: Single, product: file-server, survive: {host: no}, wishes: {guest_layer: nothing}}
+  expect:
+    decisions:
+      platform of Needed: host-cluster
+      platform of NoTarget: standalone
+      platform of Replicating: standalone
+      platform of Single: standalone
