@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from knowledge.advice import Advice
 from knowledge.briefing.failures.local_backups import LocalBackups
@@ -18,7 +18,11 @@ from knowledge.text.estate.machine_sets import display_name_for_subjects, name_f
 from knowledge.text.estate.risks import risk_title
 from knowledge.text.explanation import noted_remedy
 from knowledge.text.releases import end_of_support_text, support_periods_cited_by_firm_reasons
-from knowledge.text.sentences import join_phrases_for_table_cell, split_into_sentences
+from knowledge.text.sentences import (
+    join_phrases_for_table_cell,
+    join_sentences,
+    split_into_sentences,
+)
 
 _COMMAND = re.compile(r" ?\([^()`]*(?:`[^`]*`[^()`]*)+\)(?: (?=[ぁ-ん]))?")
 
@@ -39,6 +43,16 @@ def remaining_risk_title(advice: Advice, risk: RemainingRisk, language: str) -> 
     if risk.cause is None:
         return phrase("sizing.overcommitted.name", language)
     return risk_title(advice, risk.cause.findings, language)
+
+
+def new_risks_text(titles: Iterable[str], language: str) -> str:
+    """Return a sentence for each risk that an option brings, as a title may be a whole clause."""
+    key = "deciding.effect.brings"
+    texts = (
+        phrase(f"{key}.too" if place else key, language, what=title)
+        for place, title in enumerate(dict.fromkeys(titles))
+    )
+    return join_sentences(texts, language)
 
 
 def local_backups_title(local: LocalBackups, language: str) -> str:

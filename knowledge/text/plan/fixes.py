@@ -27,6 +27,7 @@ from knowledge.guidance import guidance
 from knowledge.search.changes import Change, Point, answer_at
 from knowledge.search.comparison.protection import Loss
 from knowledge.search.methods.designs import HOST_CLUSTER, chosen_method
+from knowledge.text.briefing.risks import new_risks_text
 from knowledge.text.catalogue import (
     first_existing_phrase,
     join_with_catalogue_separators,
@@ -240,8 +241,7 @@ class FixWriter:
 
     def _risks_sentence(self) -> str:
         risks = [noted_name(noted, self.language) for noted in self.net.new_warnings]
-        what = join_phrases_for_table_cell(risks, self.language)
-        return what and phrase("deciding.effect.brings", self.language, what=what)
+        return new_risks_text(risks, self.language)
 
     def _replaced_releases(self) -> Iterator[tuple[Point, str, str]]:
         """Yield each answer that replaces a known release, with the old and the new one."""

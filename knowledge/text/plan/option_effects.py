@@ -23,13 +23,12 @@ from knowledge.fixes.net_fix import NetFix
 from knowledge.guidance import guidance
 from knowledge.plan.diagnosis import Diagnosis, Evidence
 from knowledge.search.methods.designs import chosen_method
-from knowledge.text.briefing.risks import remaining_risk_title
+from knowledge.text.briefing.risks import new_risks_text, remaining_risk_title
 from knowledge.text.catalogue import first_existing_phrase, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
 from knowledge.text.estate.refusal_grounds import SourcedText
 from knowledge.text.explanation import duration_text
 from knowledge.text.plan.choice_effects import platform_text
-from knowledge.text.sentences import join_phrases_for_table_cell
 
 _SUPPORTED = {("exchange", "site-loss", "application"): "exchange-dag"}
 """The methods that replace a refused one, with the record in which the vendor supports them."""
@@ -113,7 +112,7 @@ def drawbacks(
     """Yield the risks that an option brings beyond those ``told``, and that it misses a target."""
     risks = (risk for risk in effect.new_risks if risk.kind not in told)
     titles = (remaining_risk_title(effect.after, risk, language) for risk in risks)
-    if what := join_phrases_for_table_cell(dict.fromkeys(titles), language):
-        yield phrase("deciding.effect.brings", language, what=what)
+    if text := new_risks_text(titles, language):
+        yield text
     if with_result and effect.standing in _SHORT_OF_TARGETS:
         yield phrase(f"findings.after.result.{effect.standing}", language)
