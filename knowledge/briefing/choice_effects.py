@@ -44,6 +44,7 @@ class OrderChange:
     added: tuple[Item, ...]
     saved: tuple[Item, ...]
     percent: int | None
+    exchanged: tuple[Item, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +72,9 @@ class ChoiceEffect:
     @property
     def order_change(self) -> OrderChange:
         """What it does to the order."""
-        return OrderChange(self.changes_order, self.added, self.saved, self.cost_percent)
+        return OrderChange(
+            self.changes_order, self.added, self.saved, self.cost_percent, self.exchanged
+        )
 
 
 def order_change_between(before: Advice, after: Advice) -> OrderChange:
@@ -82,13 +85,13 @@ def order_change_between(before: Advice, after: Advice) -> OrderChange:
         added=tuple(items_beyond(new, old)),
         saved=tuple(items_beyond(old, new)),
         percent=_cost_change_percent(new, old, before.design.prices),
+        exchanged=tuple(_exchanged_items(new, old)),
     )
 
 
 def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
     """Return the differences in verdict, order list, recoveries and risks."""
     was, now = briefing_of(before), briefing_of(after)
-    old_order, new_order = was.assessment.order_items, now.assessment.order_items
     order = order_change_between(before, after)
     return ChoiceEffect(
         after=after,
@@ -103,7 +106,7 @@ def effect_between(before: Advice, after: Advice) -> ChoiceEffect:
         if was.assessment.status is now.assessment.status
         else (),
         new_risks=_risks_beyond(after, before),
-        exchanged=tuple(_exchanged_items(new_order, old_order)),
+        exchanged=order.exchanged,
         rebuilt_sites=tuple(
             site
             for site in sites_with_other_platform(before, after)

@@ -77,7 +77,7 @@ workloads: [{name: ERP, site: Derby, product: other, instances: 2, memory: 40, p
     decide(at, row, "cure")
     line = row_lines(at)[row_with(at, "Memory at Derby")]
     assert "Decided" in line
-    assert line.endswith("Changes the order list")
+    assert line.endswith("Servers of another size")
 
 
 def test_the_dialog_on_disk_space_has_the_figures_of_its_row():

@@ -48,7 +48,8 @@ def order_change_text(effect: ChoiceEffect, language: str) -> str:
 
 def cost_text(change: OrderChange, language: str) -> str:
     """Return the main thing that a change buys or saves, and any percentage; empty if none."""
-    entries = brief_order_entries(change, language)
+    exchanged = (phrase(f"overview.buy.other.{item.kind}", language) for item in change.exchanged)
+    entries = brief_order_entries(change, language) or [*dict.fromkeys(exchanged)]
     count = max(1, min(sum(map(_is_upgrade, change.added)), _MOST_NAMED))
     text = comma_list(entries[:count], language)
     if change.percent:
