@@ -90,9 +90,15 @@ def test_npm_installs_only_locked_packages_and_from_any_registry():
         (["good", "misspelt"], 2, {}),
     ],
 )
-def test_each_part_is_timed_and_any_failure_fails_the_script(asked, status, results):
+def test_each_part_is_timed_and_any_failure_fails_the_script(asked, status, results, tmp_path):
     command = ["bash", "-c", SCRIPT, "run", *asked]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    times = tmp_path / "times.txt"  # not the file of a benchmark that is timing this test
+    times.touch()
+    environment = os.environ | {"ADVISOR_CI_TIMES": str(times)}
+    done = subprocess.run(
+        command, cwd=ROOT, env=environment, capture_output=True, encoding="utf-8", check=False
+    )
+    assert sorted(times.read_text(encoding="utf-8").split()[::2]) == sorted(results)
     assert done.returncode == status
     assert dict(re.findall(r"-- (\w+) +\d+ s +(\w+)", done.stdout)) == results
     assert "went on" not in done.stdout
