@@ -69,7 +69,7 @@ column.order: {en: "Change to the order", ja: "調達品の増減"}
 order.labelled: {en: "Change to the order: {order}.", ja: "調達品の増減: {order}。"}
 order.open: {en: not calculated, ja: 未算出}
 order.same: {en: "none", ja: "なし"}
-order.details: {en: "only the specification of some items", ja: "一部の品目の仕様のみ"}
+order.details: {en: "minor items or specifications only", ja: "軽微な品目または仕様のみ"}
 order.cost: {en: "{items} (about {percent} %)", ja: "{items} (約 {percent} %)"}
 order.item: {en: "{amount} {name}", ja: "{name} {amount}"}
 order.item.at-least: {en: "{amount} {name} or more", ja: "{name} {amount}以上"}

@@ -182,7 +182,7 @@ def _cost(change: OrderChange | None, fix: Fix | None, language: str) -> RowCost
         return RowCost()
     text = cost_text(change, language)
     if not text and change.is_changed and fix and not listing.has_unpriced_work(fix):
-        text = phrase("overview.cost.changed", language)  # such as the ports of new servers
+        text = phrase("overview.cost.changed", language)  # such as a disk witness
     if not text:
         key = "nothing" if fix and fix.is_concession else "unpriced"
         return RowCost(phrase(f"overview.cost.{key}", language))
