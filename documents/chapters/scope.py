@@ -45,7 +45,7 @@ def _added_vm_sentences(context: Context) -> Iterator[str]:
         yield context.text("scope.added.local.at", what=_describe_added_vms(context, local))
 
 
-def _share_of_added_vms(context: Context, count: int, names: Sequence[str]) -> str:
+def _added_vms_per_system_text(context: Context, count: int, names: Sequence[str]) -> str:
     key = "scope.added.share.one" if count == 1 else "scope.added.share"
     if len(names) > 1:
         key += ".each"
@@ -61,7 +61,9 @@ def _sentence_on_redundant_vms(context: Context, added: Sequence[Machine]) -> st
     places = []
     for site in (site for site in context.sites if site in by_site):
         by_count = group_by_key((count, name) for name, count in Counter(by_site[site]).items())
-        shares = (_share_of_added_vms(context, count, names) for count, names in by_count.items())
+        shares = (
+            _added_vms_per_system_text(context, count, names) for count, names in by_count.items()
+        )
         what = join_with_catalogue_separators(shares, context.language, "scope.added.plus")
         if len(context.sites) > 1:
             what = context.text("scope.added.share.at", what=what, site=escape(site))

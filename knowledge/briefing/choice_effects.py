@@ -44,7 +44,7 @@ class OrderChange:
     added: tuple[Item, ...]
     saved: tuple[Item, ...]
     percent: int | None
-    exchanged: tuple[Item, ...] = ()
+    exchanged: tuple[Item, ...]
 
 
 @dataclass(frozen=True, slots=True)

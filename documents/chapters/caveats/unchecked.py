@@ -43,11 +43,11 @@ def not_checked_section(context: Context) -> Iterator[str]:
         lines.append(context.text("limits.ignored", count=f"{len(ignored):,}"))
     else:
         lines += _ignored_answer_lines(context, ignored)
-    limits = (context.text_for_kind(f"limits.{key}") for key in _general_limits(context))
+    limits = (context.text_for_kind(f"limits.{key}") for key in _keys_of_general_limits(context))
     yield bullets([*lines, *limits])
 
 
-def _general_limits(context: Context) -> list[str]:
+def _keys_of_general_limits(context: Context) -> list[str]:
     """Return the keys of what the advisor never checks, as far as it concerns this design."""
     briefing = briefing_of(context.advice)
     keys = ["times"]

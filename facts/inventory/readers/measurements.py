@@ -178,10 +178,10 @@ def _loads_derived_from_hosts(
     measured = [(vm.processors or 0, vm.load) for vm in machines if vm.load]
     listed = sum(vm.processors or 0 for vm in machines)
     running = max(listed, sum(host.virtual_processors or 0 for host in hosts))
-    if not running or (measured and not _may_be_raised(measured, busy_hosts)):
+    if not running or (measured and not _can_scale_readings(measured, busy_hosts)):
         return {}
     average = 100 * sum(host.busy_cores for host in busy_hosts) / running
-    factor = _factor_to_reach(average, measured)
+    factor = _factor_to_reach_average(average, measured)
     raises_readings = listed == running and round(factor, 3) > 1
     kind = next(host.load.kind for host in busy_hosts if host.load)
     return {
@@ -191,13 +191,15 @@ def _loads_derived_from_hosts(
     }
 
 
-def _may_be_raised(measured: Sequence[tuple[int, Measured]], hosts: Sequence[ListedHost]) -> bool:
+def _can_scale_readings(
+    measured: Sequence[tuple[int, Measured]], hosts: Sequence[ListedHost]
+) -> bool:
     """Return whether all readings are momentary, and every host states its virtual processors."""
     is_momentary = all(load.kind == _MOMENT for _, load in measured)
     return is_momentary and all(host.virtual_processors for host in hosts)
 
 
-def _factor_to_reach(average: float, measured: Sequence[tuple[int, Measured]]) -> float:
+def _factor_to_reach_average(average: float, measured: Sequence[tuple[int, Measured]]) -> float:
     """Return what raises some readings, weighted by their processors, to an average."""
     own_total = sum(count * load.value for count, load in measured)
     return average * sum(count for count, _ in measured) / own_total if own_total else 1

@@ -31,15 +31,19 @@ def open_quorum_fix(advice: Advice, cluster: str) -> QuorumFix | None:
         return None
     for numbered in numbered_decisions(advice):
         fault = numbered.decision
-        if isinstance(fault, Fault) and fault.is_step and _restores_quorum(fault.best_fix, cluster):
+        if (
+            isinstance(fault, Fault)
+            and fault.is_step
+            and _is_site_fix_for_quorum(fault.best_fix, cluster)
+        ):
             after = advice_after_stored_change(advice, change_to_store(fault.best_fix))
             if after and not _can_lose_quorum(after, cluster):
                 return QuorumFix(numbered.number, after)
     return None
 
 
-def _restores_quorum(fix: Fix, cluster: str) -> bool:
-    """Return whether a fix does so by changing the site, and no system's protection."""
+def _is_site_fix_for_quorum(fix: Fix, cluster: str) -> bool:
+    """Return whether a fix saves the quorum, and changes the protection of no system."""
     if fix.methods or any(point.entity != "site" for point in fix.named):
         return False
     return _can_lose_quorum(fix.before, cluster) and not _can_lose_quorum(fix.after, cluster)

@@ -348,14 +348,14 @@ def windows_licence_notes(blueprint: Blueprint, cluster: Cluster) -> Iterator[No
     elif needed.release != cluster.host.release:
         yield _order_note("newer-guests", windows.VERSION, release=needed.release)
         yield _order_note("activation", windows.ACTIVATION)
-    if exemption := _replica_exemption(blueprint, cluster, replicas_only=needed.replicas_only):
+    if exemption := _replica_note_key(blueprint, cluster, replicas_only=needed.replicas_only):
         yield _order_note(exemption, windows.REPLICA_HOST)
     if needed.by_machine and cluster.name not in terms.datacenter_features:
         least = figure(windows.BY_MACHINE, "cores")
         yield _order_note("by-machine", windows.BY_MACHINE, cores=needed.by_machine, least=least)
 
 
-def _replica_exemption(blueprint: Blueprint, cluster: Cluster, *, replicas_only: bool) -> str:
+def _replica_note_key(blueprint: Blueprint, cluster: Cluster, *, replicas_only: bool) -> str:
     """Return the key of the note on whether hosts with replicas need licences; empty if none."""
     if replicas_only:
         return "exempt" if blueprint.terms.windows_assurance else "could-be-exempt"

@@ -111,7 +111,7 @@ def plan_vsphere_migration(advice: Advice, site: str) -> VsphereMigration | None
     answers = resolved_answers_of(advice).sites[site]
     if answers["vsphere.leaving"].value != "yes":
         return None
-    workloads = _workloads_by_name(advice, site)
+    workloads = _sorted_workloads_at(advice, site)
     elsewhere = _machine_names_not_on_vsphere(workloads)
     listed = [vm for workload in workloads for vm in workload.machines if _is_on_vsphere(vm)]
     moves = _plan_machine_moves(advice, workloads)
@@ -151,7 +151,7 @@ def plan_vsphere_migration(advice: Advice, site: str) -> VsphereMigration | None
     )
 
 
-def _workloads_by_name(advice: Advice, site: str) -> list[Entity]:
+def _sorted_workloads_at(advice: Advice, site: str) -> list[Entity]:
     at_site = (each for each in advice.design.workloads if each.answers.get("site") == site)
     return sorted(at_site, key=lambda workload: workload.name)
 

@@ -91,7 +91,9 @@ def aftermath_sentences(
         is_told = place > 0 and _differs_only_in_loss(group, earlier or ())
         if not is_told:
             start = bool(place) or not is_later
-            whom = _subject(blueprint, group.workloads, language, start=start, is_later=is_later)
+            whom = _systems_text_in_state(
+                blueprint, group.workloads, language, start=start, is_later=is_later
+            )
             yield _sentence_on_group(blueprint, incident, group, whom, language, is_later=is_later)
         if _has_loss(group):
             loss = _loss_sentence(group.loss, language)
@@ -107,7 +109,7 @@ def aftermath_sentences(
             yield phrase("rationale.after.downtime", language, time=time)
 
 
-def _subject(
+def _systems_text_in_state(
     blueprint: Blueprint, workloads: Collection[str], language: str, *, start: bool, is_later: bool
 ) -> str:
     # A later state leaves out the systems that fare as before, so "except" would mislead.

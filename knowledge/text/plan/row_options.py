@@ -126,11 +126,13 @@ def _words(
         whole = [*writer.concessions(), *writer.actions()]
         steps += whole[1:]
         caveats = [*_proviso(writer, language), *(caveat.text for caveat in writer.caveats())]
-    caveats += _unpriced_backup(choice, told, language)
+    caveats += _caveat_on_unpriced_backup(choice, told, language)
     return _Words([*steps], [result for result in results if result not in caveats], caveats)
 
 
-def _unpriced_backup(choice: CustomerChoice, told: PlanRow | None, language: str) -> Iterator[str]:
+def _caveat_on_unpriced_backup(
+    choice: CustomerChoice, told: PlanRow | None, language: str
+) -> Iterator[str]:
     fix = listing.fix_of_finding(told.finding) if told else choice.fix
     if fix and listing.introduces_backup(fix):
         yield phrase("overview.unpriced.backup", language)
