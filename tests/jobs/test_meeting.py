@@ -158,10 +158,14 @@ def test_replication_to_azure_leaves_the_order_once_it_is_set_up(is_typed):
     if is_typed:  # the planned values are written as today's
         design = replace(design, sites=(replace(design.site("Main"), today={}),))
     assert not assess(design).assessment.order_items
-    later = replace(design.workload("Stock"), name="Later")
-    result = assess(replace(design, workloads=(*design.workloads, later)))
-    ordered = {item.kind: item.count for item in result.assessment.order_items}
-    assert ordered["azure-instance"] == 1, "the finished work did not cover a later system"
+    stock = design.workload("Stock")
+    others = [workload for workload in design.workloads if workload is not stock]
+    later = replace(stock, name="Later")
+    grown = replace(stock, answers={**stock.answers, "instances": 3})
+    for workloads, further_vms in (([stock, later], 1), ([grown], 2), ([grown, later], 3)):
+        result = assess(replace(design, workloads=(*others, *workloads)))
+        ordered = {item.kind: item.count for item in result.assessment.order_items}
+        assert ordered["azure-instance"] == further_vms, "the work covered no VM that came later"
 
 
 UNSIZED = """\

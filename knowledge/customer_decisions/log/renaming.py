@@ -82,7 +82,7 @@ def _replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[
             covered_vms=tuple(names.machines.get(name, name) for name in reply.covered_vms),
             sites=tuple(names.later_name("site", name) for name in reply.sites),
             workloads=tuple(names.later_name("workload", name) for name in reply.workloads),
-            in_azure=tuple(names.later_name("workload", name) for name in reply.in_azure),
+            in_azure=tuple((names.later_name("workload", name), n) for name, n in reply.in_azure),
         )
         for key, reply in replies.items()
     }

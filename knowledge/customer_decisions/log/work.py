@@ -31,6 +31,7 @@ from knowledge.advice import Advice
 from knowledge.customer_decisions.log.delivery import figures_delivered, networks_replaced
 from knowledge.estate.assessment.answered_conditions import CONFIRM, DENY, KEEP_DENIED
 from knowledge.estate.blueprint.answer_key import AnswerKey
+from knowledge.estate.blueprint.model import Role
 from knowledge.estate.planning.azure_controller import USES_AZURE
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.fixes.model import CustomerDecision
@@ -188,10 +189,10 @@ def words_with_systems_in_azure(words: CustomerInput, advice: Advice) -> Custome
     return words
 
 
-def _systems_sent_to_azure(advice: Advice, sites: Collection[str]) -> Iterator[str]:
+def _systems_sent_to_azure(advice: Advice, sites: Collection[str]) -> Iterator[tuple[str, int]]:
     for name, workload in blueprint_of(advice).workloads.items():
         if workload.site in sites and workload.offsite and workload.offsite.is_in_azure:
-            yield name
+            yield name, len(workload.machines_in_roles(Role.MEMBER))
 
 
 def _marked_as_done(design: Design, reply_id: str, installed: Sequence[ChosenAnswer]) -> Design:

@@ -107,6 +107,8 @@ class Part:
     interval_s: int | None = None
     file_server_nodes: int = 0
     """The number of Windows servers that share out an array's disks; 0 if it has none."""
+    new_vms: tuple[int, ...] = ()
+    """Of Site Recovery, the number of VMs in each of the ``workloads`` that it has yet to cover."""
 
     @property
     def device_type(self) -> str:

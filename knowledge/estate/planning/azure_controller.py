@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from facts.answers import Answer
 from facts.design import Design
 from facts.versions.recorded_choices import has_finished_choice
-from knowledge.estate.blueprint.model import Blueprint
+from knowledge.estate.blueprint.model import Blueprint, Role, Workload
 from knowledge.estate.blueprint.parts import AZURE, Ownership, Part, PartKind
 
 USES_AZURE, AZURE_CONTROLLER = "offsite.azure", "offsite.controller"
@@ -28,13 +28,19 @@ def ownership_in_azure(design: Design, site: str, question: str) -> Ownership:
     return Ownership.OWNED if has_finished_choice(design, site, question) else Ownership.NEW
 
 
-def ownership_of_replica(design: Design, site: str, system: str) -> Ownership:
-    """Return whether a system is replicated already. Finished work covers no later system."""
-    replies = design.own_words.replies.values()
-    at_site = (one for one in replies if any(answer.names == (site,) for answer in one.changes))
-    set_up = {name for reply in at_site for name in reply.in_azure}
-    is_later = set_up and system not in set_up
-    return Ownership.NEW if is_later else ownership_in_azure(design, site, USES_AZURE)
+def count_vms_not_yet_in_azure(design: Design, workload: Workload) -> int:
+    """Return how many VMs still need Site Recovery. Finished work covers no VM that came later."""
+    vms = len(workload.machines_in_roles(Role.MEMBER))
+    if ownership_in_azure(design, workload.site, USES_AZURE) is Ownership.NEW:
+        return vms
+    covered = dict(
+        system
+        for reply in design.own_words.replies.values()
+        if any(answer.names == (workload.site,) for answer in reply.changes)
+        for system in reply.in_azure
+    )
+    # A choice of schema 1 does not say which VMs it covered.
+    return max(0, vms - covered.get(workload.name, 0)) if covered else 0
 
 
 def has_partner_in_azure(blueprint: Blueprint, controller: str) -> bool:

@@ -46,7 +46,10 @@ from knowledge.estate.blueprint.parts import (
     PartLocation,
 )
 from knowledge.estate.blueprint.placement import hosts_left_after_spare_or_location_loss
-from knowledge.estate.planning.azure_controller import azure_controller_parts, ownership_of_replica
+from knowledge.estate.planning.azure_controller import (
+    azure_controller_parts,
+    count_vms_not_yet_in_azure,
+)
 from knowledge.estate.planning.beside_hosts.devices import OWN_DEVICE, SHARE, outside_device_parts
 from knowledge.estate.planning.needed_lines import links_to_add_for_dependencies_and_witnesses
 from knowledge.estate.planning.offsite import BANDWIDTH, NEW_LINE
@@ -196,11 +199,13 @@ def _azure_parts(
     replicated = [
         workload for workload in workloads if workload.offsite and workload.offsite.is_in_azure
     ]
-    states = {each.name: ownership_of_replica(design, site, each.name) for each in replicated}
+    missing = {each.name: count_vms_not_yet_in_azure(design, each) for each in replicated}
     if names := _workload_names(replicated):
-        for in_azure in dict.fromkeys(states.values()):
-            alike = tuple(name for name in names if states[name] is in_azure)
-            yield Part(PartKind.AZURE, site, AZURE, in_azure, workloads=alike)
+        if complete := tuple(name for name in names if not missing[name]):
+            yield Part(PartKind.AZURE, site, AZURE, Ownership.OWNED, workloads=complete)
+        if others := tuple(name for name in names if missing[name]):
+            vms = tuple(missing[name] for name in others)
+            yield Part(PartKind.AZURE, site, AZURE, Ownership.NEW, workloads=others, new_vms=vms)
         state = (
             Ownership.OWNED
             if stated_number_or_none(answers[BANDWIDTH].value)
@@ -211,12 +216,16 @@ def _azure_parts(
         yield Part(
             PartKind.LINE, site, PartLocation(Area.SITE, site), state, workloads=names, to=AZURE
         )
-    if farms := _workload_names(
-        [workload for workload in replicated if needs_balancer_in_azure(workload)]
-    ):
-        is_new = any(states[name] is Ownership.NEW for name in farms)
-        in_azure = Ownership.NEW if is_new else Ownership.OWNED
-        yield Part(PartKind.LOAD_BALANCER, site, AZURE, in_azure, "azure", workloads=farms)
+    if farms := [workload for workload in replicated if needs_balancer_in_azure(workload)]:
+        # A farm that only grows has its load balancer, but a single VM had none.
+        is_new = any(
+            len(farm.machines_in_roles(Role.MEMBER)) - missing[farm.name] < 2
+            for farm in farms
+            if missing[farm.name]
+        )
+        state = Ownership.NEW if is_new else Ownership.OWNED
+        names = _workload_names(farms)
+        yield Part(PartKind.LOAD_BALANCER, site, AZURE, state, "azure", workloads=names)
 
 
 def _workload_names(workloads: Sequence[Workload]) -> tuple[str, ...]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from heapq import nlargest
 from math import ceil
 
 from facts.sections.prices import Kind
@@ -28,7 +29,7 @@ from knowledge.estate.assessment.ordering.item import (
     Item,
 )
 from knowledge.estate.blueprint.kinds import Arbiter
-from knowledge.estate.blueprint.model import Blueprint, Cluster, Role
+from knowledge.estate.blueprint.model import Blueprint, BlueprintVm, Cluster, Role
 from knowledge.estate.blueprint.parts import THIRD_PLACE, Ownership, Part, PartKind
 from knowledge.estate.capacity.replication import (
     Replication,
@@ -328,8 +329,11 @@ def _array_and_capacity_items(
 
 
 def _azure_items(blueprint: Blueprint, part: Part) -> Iterator[Item]:
-    workloads = (blueprint.workloads[name] for name in part.workloads)
-    machines = [vm for workload in workloads for vm in workload.machines_in_roles(Role.MEMBER)]
+    machines: list[BlueprintVm] = []
+    for name, count in zip(part.workloads, part.new_vms, strict=True):
+        members = blueprint.workloads[name].machines_in_roles(Role.MEMBER)
+        # Which VMs are the new ones is not known, so the largest are counted.
+        machines += nlargest(count, members, key=lambda vm: vm.size.least_disk_gb)
     terabytes = terabytes_with_growth(blueprint, machines)
     yield Item(
         part.site, Kind.AZURE_CAPACITY, terabytes, at_least=not all(vm.size.disk for vm in machines)
