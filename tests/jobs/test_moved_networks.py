@@ -65,6 +65,7 @@ def test_a_planned_network_that_is_not_built_is_still_reported():
         adapters_speed="from-10",
         planned="{networks: {management: {plan: own-network}}}",
     )
+    assert "Preferred or planned, but not followed" in report(assess(design))
     (wish,) = assess(design).assessment.blueprint.unfollowed
     assert (wish.decision, wish.option) == ("network.management", "own-network")
 
@@ -86,6 +87,27 @@ def test_an_existing_management_network_keeps_its_own_ports(ports, are_enough):
     }
     assert host.lacks_ports != are_enough
     assert not blueprint.unfollowed
+
+
+@pytest.mark.sweep_repeats
+@pytest.mark.parametrize("ports", [6, None])
+@pytest.mark.parametrize("kind", ["management", "guest-service", "csv", "live-migration"])
+def test_an_existing_network_is_never_called_a_preference(kind, ports):
+    def site(wishes):
+        networks = f"{kind}: {{plan: own-network, redundancy: set}}"
+        return office(
+            networks=f"{{{networks}, iscsi-host: {{redundancy: mpio}}}}",
+            wishes=wishes,
+            adapters=ports,
+            adapters_speed="from-10",
+        )
+
+    page = report(assess(site("{witness: disk}")))
+    assert "not followed" not in page
+    assert "We have assessed the networks on shared ports, although" in page
+    apart = assess(site("{witness: disk, network_pattern: separate}")).assessment.blueprint
+    assert (kind,) in {port.networks for port in apart.clusters_at("Office")[0].host.ports}
+    assert not apart.unfollowed
 
 
 OLD_HOSTS = {

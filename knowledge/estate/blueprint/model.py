@@ -147,6 +147,8 @@ class Blueprint:
     """Those of ``discouraged_wishes`` that we proposed or recommended."""
     present_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
     """Those that describe an existing site as it is today, so that nobody need have asked."""
+    dedicated_networks_assessed_as_shared: tuple[Unfollowed, ...] = field(default=(), compare=False)
+    """Those of ``unfollowed`` that describe the networks of an existing site, and are no wishes."""
     test_directories: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
     """For each test system, the ``directories`` with the test controllers among them."""
     named_links: frozenset[frozenset[str]] = field(default=frozenset(), compare=False)
