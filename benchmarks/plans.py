@@ -17,7 +17,7 @@ from statistics import median
 
 from benchmarks import estates
 from benchmarks.commands import DESIGNS, REFERENCE, ROOT, command_line
-from benchmarks.figures import Figure, ratio_figure
+from benchmarks.figures import BASELINE, BASELINE_VERSION, Figure, ratio_figure
 from benchmarks.harness.turns import Run, in_turns
 from benchmarks.release import WITH_PEAK_OF_MEMORY, cloned
 from documents.summaries.imported_inventory import import_inventory_files
@@ -33,7 +33,6 @@ from knowledge.text.plan.row_text import decisions_in_words
 
 _FAULTS = ROOT / "tests" / "support" / "designs" / "faults"
 _USUAL = "`report` on the reference design"
-_BEFORE_FASTER_SEARCH = "dc531377"
 _TWICE = ("sh", "-c", '"$@"; "$@"', "sh")
 _GOAL = 4
 """No ordinary design should take longer than so many reference designs."""
@@ -61,12 +60,12 @@ def figures() -> Iterator[Figure]:
     yield Figure(what, after.seconds / before.seconds, " times", 1, listed=True)
     what = "reassessing after a risk is accepted, 4 distinct workloads ÷ the first assessment"
     yield Figure(what, _accepting_against_first_search(), " times", 0.6, listed=True)
-    with cloned(_BEFORE_FASTER_SEARCH) as released:
+    with cloned(BASELINE) as released:
         yield from _figures_of_commands(released)
 
 
 def _figures_of_commands(released: Path) -> Iterator[Figure]:
-    """Compare the commands that search with `report`, and that with release 1.12."""
+    """Compare the commands that search with `report`, and that with the last release."""
     output = released.parent / "output"
     reference = command_line("report", REFERENCE, ROOT, output), ROOT
     in_turns(reference, (command_line("report", REFERENCE, released, output), released))  # compiles
@@ -85,7 +84,9 @@ def _figures_of_commands(released: Path) -> Iterator[Figure]:
             (command_line("report", file, released, output.with_name("before")), released),
         )
         rounds = [(twice.seconds / 2, before.seconds)]
-        yield ratio_figure(f"`report`, {design}", rounds, most=0.5, against="1.12", listed=False)
+        yield ratio_figure(
+            f"`report`, {design}", rounds, most=0.5, against=BASELINE_VERSION, listed=False
+        )
         yield _ratio(f"`report`, {design}", report, usual, _GOAL, "the reference design")
         yield _ratio(f"`assess`, {design}", assessed, report, 1.3, "its `report`")
         checked, usual = in_turns((command_line("check", file, ROOT, output), ROOT), reference)

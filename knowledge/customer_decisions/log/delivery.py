@@ -28,7 +28,7 @@ from knowledge.estate.blueprint.model import Blueprint
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.estate.planning.offsite import BANDWIDTH
 from knowledge.fixes.candidates.second_paths import plan_point
-from knowledge.reasoning.explain.shared_ports import OWN, PATTERN, shared_port_groups
+from knowledge.reasoning.explain.shared_ports import OWN, shared_port_groups
 from knowledge.search.proposals.decided.holding import proposals_of
 from knowledge.search.proposals.variants import stated_design
 from knowledge.tables.storage_space import TB
@@ -66,8 +66,7 @@ def networks_replaced(ordered: Advice, delivered: Advice) -> Iterator[ChosenAnsw
     layouts: dict[str, dict[str, Value | None]] = {}
     for wish in blueprint_of(delivered).unfollowed:
         asked = DECISIONS[wish.decision]
-        is_on_networks = asked.is_wish_a_network_plan or wish.decision == PATTERN
-        if is_on_networks and wish not in blueprint_of(ordered).unfollowed:
+        if wish.is_about_networks and wish not in blueprint_of(ordered).unfollowed:
             layout = layouts.setdefault(wish.name, {})
             layout[asked.wish] = "nothing" if asked.family == "network" else None
     for site, layout in layouts.items():

@@ -76,7 +76,9 @@ def candidates_against_obstacles(advice: Advice, fault: DesignProblem) -> list[U
         _candidates(advice, obstacles[0], obstacles) if obstacles else (),
         _declared_ways(advice, fault),
         _second_standalone_hosts(advice, fault),
-        _enough_ports(advice, (row for group in fault.row_groups for row in group.rows)),
+        _changes_for_enough_ports(
+            advice, (row for group in fault.row_groups for row in group.rows)
+        ),
         _copies_that_cross_domains(fault),
         _recovery_sites_made_alike(advice, fault),
         _asynchronous_mirrors(advice, fault),
@@ -155,7 +157,7 @@ def _recovery_sites_made_alike(advice: Advice, fault: DesignProblem) -> Iterator
     yield tuple(changes.items())
 
 
-def _enough_ports(advice: Advice, rows: Iterable[Check]) -> Iterator[_Edits]:
+def _changes_for_enough_ports(advice: Advice, rows: Iterable[Check]) -> Iterator[_Edits]:
     """Yield the changes that fit the cable plan to the hosts that have too few ports for it."""
     blueprint, needed = blueprint_of(advice), dict[str, int]()
     for row in rows:
@@ -234,7 +236,7 @@ def completed_candidate(advice: Advice, fault: DesignProblem, way: UntriedFix) -
             further = _candidates(searched, left[0], left, search=searched is advice)
         elif row := _missed_or_worse_row(advice, fault, trial):
             cures = (tuple(more.items()) for more in allowed_candidate_changes(trial, row))
-            further = chain(_enough_ports(trial, [row]), cures)
+            further = chain(_changes_for_enough_ports(trial, [row]), cures)
         elif _copies_controllers(advice, fault, trial):
             break
         else:

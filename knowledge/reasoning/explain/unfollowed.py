@@ -34,6 +34,11 @@ class Unfollowed:
     decision: str
     option: str
 
+    @property
+    def is_about_networks(self) -> bool:
+        """Whether it concerns one network of a site, or the pattern of them all."""
+        return DECISIONS[self.decision].is_wish_a_network_plan or self.decision == PATTERN
+
 
 def displaced_wishes_and_overrides(advice: Advice) -> tuple[Unfollowed, ...]:
     """Return the wishes, plans and overrides that another choice displaces.
@@ -54,7 +59,7 @@ def _replaced_by_plans(advice: Advice, displaced: set[Unfollowed]) -> set[Unfoll
     described = {
         wish
         for wish in displaced
-        if DECISIONS[wish.decision].is_wish_a_network_plan or wish.decision == PATTERN
+        if wish.is_about_networks
         if (planned := planned_values_by_question(advice.design.site(wish.name)))
         if DECISIONS[wish.decision].wish not in planned
     }
