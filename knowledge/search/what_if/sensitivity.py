@@ -65,7 +65,8 @@ def _trial_value_by_other_value(advice: Advice, point: Point) -> dict[Value, Val
     """Map each value other than the present answer to the value that is tried for it.
 
     A value is normally tried itself. All values that contradict the other answers have the same
-    effect, so the first of them is tried for all.
+    effect, so the first of them is tried for all. That does not hold if one of those answers is
+    implied, because it may follow the value: replacement hosts start on the target release.
     """
     question, answers = (
         point.question_definition,
@@ -73,6 +74,8 @@ def _trial_value_by_other_value(advice: Advice, point: Point) -> dict[Value, Val
     )
     others = {name: answers[name].value for name in question.choices_for}
     values = [value for value in point.values_to_try if value != answers[question.id].value]
+    if any(answers[name].follows_from for name in others):
+        return {value: value for value in values}
     meant = {value: question.meaning(value, others) for value in values}
     unfit = [value for value in values if question.fits(meant[value], others) == "no"]
     return {value: unfit[0] if value in unfit else value for value in values}
