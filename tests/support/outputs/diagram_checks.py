@@ -133,7 +133,7 @@ def outlines(canvas, *kinds):
 def check_drawn(canvas, topology, page, wording):
     """The canvas has every statement of its page, uncut, and each on its own band."""
     check_geometry(canvas)
-    check_rows_drawn(canvas, topology, page)
+    check_rows_drawn(canvas, topology, page, wording)
     if page.sites:
         check_overview_drawn(canvas, topology, page)
     else:
@@ -204,8 +204,8 @@ def check_cards_drawn(canvas, topology, page, wording):
         assert page.cards[-1].rect.bottom == page.cards[0].rect.bottom
 
 
-def check_rows_drawn(canvas, topology, page):
-    said = "\n".join(words(canvas))
+def check_rows_drawn(canvas, topology, page, wording):
+    said, seen = "\n".join(words(canvas)), set()
     arrows = {int(part.name): part for part in parts(canvas, "copy")}
     assert arrows.keys() == {row.bands[1] for row in page.rows if len(row.bands) > 1}
     for row in page.rows:
@@ -224,6 +224,10 @@ def check_rows_drawn(canvas, topology, page):
                 or is_long_name
             )
             chips = [part for part in parts(canvas, "chip") if inside(outline(part), rect)]
+            if key in seen:  # the row of a further arrow does not count the VMs again
+                assert [*map(words_of, chips)] == [[wording.text("names.same-vms")]]
+                continue
+            seen.add(key)
             is_counted = words_of(chips[0]) == [band.total.text]
             assert len(chips) == (len(band.members) or band.is_single_vm_tied_to_host) or is_counted
             if band.stays_in_one_building and not (band.kept or page.sites):
