@@ -13,7 +13,11 @@ from facts.inventory.scope import leave_out
 from facts.sections.own_words import CustomerInput, Reply
 from knowledge.customer_decisions.log.method_reasons import method_reply_id
 from knowledge.customer_decisions.log.renaming import own_words_under_later_ids
-from knowledge.customer_decisions.log.replies import numbered_decisions, unmatched_replies
+from knowledge.customer_decisions.log.replies import (
+    listed_decisions,
+    numbered_decisions,
+    unmatched_replies,
+)
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.blueprint.model import Event
 from knowledge.estate.planning.build import blueprint_of
@@ -83,6 +87,18 @@ def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeyp
         patched.delattr("knowledge.customer_decisions.asking.decisions.plan_with_accepted_misses")
         renamed = renamed_on_page(design, "locations", "York", "Hull")
     assert about(renamed, HOSTS).is_made
+
+
+@pytest.mark.sweep
+def test_a_setting_that_was_kept_against_our_advice_stays_decided_under_a_new_name():
+    design = taken(example("planned-networks-2022"), "discouraged", "accept")
+    renamed = renamed_on_page(design, "locations", design.sites[0].name, "Hull")
+    was, now = (
+        [(row.number, row.progress) for row in listed_decisions(fresh_advice(each))]
+        for each in (design, renamed)
+    )
+    assert now == was
+    assert about(renamed, "discouraged").is_kept
 
 
 def test_renaming_a_default_tier_gives_no_workload_its_limits():

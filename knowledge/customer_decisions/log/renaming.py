@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from facts.sections.covered_rows import CoveredRow
 from facts.sections.decision_log import LogEntry
-from facts.sections.own_words import CustomerInput, Reply
+from facts.sections.own_words import AUTHOR_TOPIC, METHOD_TOPIC, CustomerInput, Reply, topic_of_id
 from facts.versions.recorded_choices import reply_with_renamed_answers
 from knowledge.advice import Advice
 from knowledge.customer_decisions.asking.decisions import (
@@ -24,8 +24,8 @@ from knowledge.customer_decisions.log.method_reasons import (
     method_reply_id,
 )
 from knowledge.customer_decisions.log.raised import decisions_on_single_points
+from knowledge.customer_decisions.log.warned import decisions_on_warnings
 from knowledge.fixes.model import CustomerDecision
-from knowledge.plan.accepted_misses import accepted_misses
 from knowledge.search.comparison.names import Names
 
 
@@ -88,15 +88,26 @@ def _replies_with_new_names(replies: Mapping[str, Reply], names: Names) -> dict[
     }
 
 
-def decisions_to_follow(advice: Advice, *, answered: Advice) -> tuple[CustomerDecision, ...]:
-    """Return the decisions of the advice that the replies in ``answered`` can be about.
+def _decisions_without_search(advice: Advice) -> tuple[CustomerDecision, ...]:
+    return *decisions_besides_misses(advice), *decisions_on_single_points(advice)
 
-    A miss takes a search, which only a reply needs that is known by nothing but its id.
+
+def _all_decisions(advice: Advice) -> tuple[CustomerDecision, ...]:
+    asked = (*customer_decisions_for(advice), *decisions_on_warnings(advice))
+    return *asked, *_decisions_without_search(advice)
+
+
+def _has_reply_that_takes_a_search(advice: Advice) -> bool:
+    """Return whether a reply is known only by the id of a row that the plan has to be found for.
+
+    An accepted miss says what it covers, and a fix what it changed.
     """
-    misses = accepted_misses(answered.design.own_words).values()
-    is_by_id = not all(miss.covers for miss in misses)
-    find = customer_decisions_for if is_by_id else decisions_besides_misses
-    return find(advice)
+    known = {decision.id for decision in _decisions_without_search(advice)}
+    return any(
+        key not in known and topic_of_id(key) not in (METHOD_TOPIC, AUTHOR_TOPIC)
+        for key, reply in advice.design.own_words.replies.items()
+        if reply.is_decision and not (reply.covers or reply.has_changed_design)
+    )
 
 
 def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str]:
@@ -105,14 +116,12 @@ def _new_reply_ids(before: Advice, after: Advice, names: Names) -> dict[str, str
     A decision that asks for something else by now has no new id.
     """
     new_names = {old: new for old, new in _old_and_new_names(names) if old != new}
+    find = _all_decisions if _has_reply_that_takes_a_search(before) else _decisions_without_search
     # Both sides are translated, because a site and a workload may have the same name.
     old_ids, new_ids = (
         {
             _with_new_names((decision.topic, decision.facts), new_names): decision.id
-            for decision in (
-                *decisions_to_follow(advice, answered=before),
-                *decisions_on_single_points(advice),
-            )
+            for decision in find(advice)
         }
         for advice in (before, after)
     )
