@@ -66,7 +66,9 @@ def test_answers_pass_through_every_screen_and_verb(answers, tmp_path, capsys):
     for command in (*commands, ["knowledge", "witness", "--design", str(file)]):
         if command[0] == "prices":
             enter_a_price(tmp_path / "order")
-        status = main([*command, "--lang", language, "-o", str(tmp_path / command[0])])
+        # Without a choice, `choose` only lists the rows and writes no file.
+        output = [] if command[0] == "choose" else ["-o", str(tmp_path / command[0])]
+        status = main([*command, "--lang", language, *output])
         assert status in (0, 1), (command[0], capsys.readouterr().err)
 
 
