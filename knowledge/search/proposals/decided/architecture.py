@@ -18,6 +18,7 @@ from facts.versions.signed_versions import (
     proposals_replaced_since_signing,
     questions_of_withdrawn_choices,
 )
+from knowledge.estate.blueprint.backup import NEW_STORE, OWNED
 from knowledge.estate.blueprint.model import CONTROLLER
 from knowledge.search.proposals.open_points import (
     TWO_PLACES,
@@ -85,7 +86,9 @@ def _architecture_of_latest_version(
             continue
         was, now = paired.was.answers, {**paired.now.answers, **paired.proposed}
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
-        absent = (key for key in optional if key in by_id(paired.kind) and is_unanswered(was, key))
+        absent = [key for key in optional if key in by_id(paired.kind) and is_unanswered(was, key)]
+        if OWNED in edited:  # a repository that is ordered later comes with its off-site copy
+            absent = [key for key in absent if key != NEW_STORE]
         is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(paired)
         owner = paired.kind, (paired.now.name,) if paired.now.name else ()
         answers = {
@@ -134,7 +137,7 @@ def _has_same_members_and_overrides(paired: SignedEntity) -> bool:
 
 def _parts_open_to_decision(design: Design, signed: Design) -> Iterator[str]:
     """Yield the parts that a signed design had a use for, so that their absence was signed too."""
-    yield from ("deployment", "offsite.new_store")
+    yield from ("deployment", NEW_STORE)
     if any(workload.answers.get("product") == CONTROLLER for workload in signed.workloads):
         yield "local_controller"
     if any(signed.workloads_copied_to(site.name) for site in signed.sites):
