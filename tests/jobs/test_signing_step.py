@@ -12,6 +12,7 @@ from documents.report import report
 from facts.design import Entity
 from facts.design_file import load, parse, write
 from facts.sections.own_words import CustomerInput
+from hyperv_ha_advisor import assess
 from knowledge.customer_decisions.approval.approving import approved
 from knowledge.customer_decisions.log.replies import numbered_decisions
 from knowledge.customer_decisions.minutes.options import options_of
@@ -30,6 +31,7 @@ from screens.session.design_edits import (
     with_answers_at_place,
     with_site_or_workload_renamed,
 )
+from tests.support.jobs.choosing import taken as decided
 from tests.support.jobs.plans import faulty
 from tests.support.jobs.signing import APPS, MAIN, signed_and_reopened
 from tests.support.jobs.starts import FOLDER, design_with_random_answers, stored_design
@@ -39,7 +41,7 @@ from tests.support.jobs.step_checks import (
     assert_way_back,
     fresh_advice,
 )
-from tests.support.screens.screen_driver import EXAMPLES
+from tests.support.screens.screen_driver import EXAMPLES, example
 
 PROPOSED_SINCE_1_7 = {
     *("replication_encryption", "existing.witness_device", "offsite.new_store", "offsite.new_line"),
@@ -66,7 +68,15 @@ def assert_recognised_with_either_signature(design):
         for own in (as_signed_by_1_6(design), design)
     )
     assert old.proposed is not None
-    assert taken(old) == taken(new)
+    old, new = taken(old), taken(new)
+    # That release knew one way to leave vSphere, and its signatures keep it.
+    as_then = (
+        replace(site, answers={"vsphere.method": "vmm", **site.answers})
+        if site.answers.get("vsphere.leaving") == "yes"
+        else site
+        for site in new.sites
+    )
+    assert old == replace(new, sites=tuple(as_then))
 
 
 def chapters_2_to_5(advice):
@@ -99,6 +109,17 @@ def test_signing_leaves_chapters_2_to_5_unchanged(path):
     assert chapters_2_to_5(after) == chapters_2_to_5(before)
     # The design as built, in which two near sites may be one.
     assert_recognised_with_either_signature(replace(after.design, proposed={}))
+
+
+@pytest.mark.sweep
+def test_a_repository_that_is_agreed_after_signing_comes_with_its_off_site_copy():
+    unsigned = example("sized-small-firm-2025")
+    before, after = (
+        assess(decided(design, "no-repository", "order-repository")).assessment.order_items
+        for design in (unsigned, signed_and_reopened(fresh_advice(unsigned)))
+    )
+    assert {"backup-store", "backup-capacity"} <= {item.kind for item in after}
+    assert after == before
 
 
 @pytest.mark.sweep
