@@ -154,7 +154,8 @@ def test_fifty_rows_are_pasted_into_the_table_itself(on_screen: OpenPage, langua
     kept = parse(file_of(page)).design
     assert names(kept)[BEFORE:] == [f"FS-{number:02}" for number in range(50)]
     # what was refused keeps the user on this screen
-    press(page, phrase("screens.step.next", language))
+    page.get_by_role("button", name=phrase("screens.step.next", language), exact=True).click()
+    settle(page)
     expect(told).to_contain_text("Sequel")
     press(page, phrase("screens.undo", language))
     expect(count(page, language)).to_contain_text(wording("count", language, count=BEFORE))

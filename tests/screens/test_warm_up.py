@@ -14,7 +14,7 @@ pytestmark = pytest.mark.sweep
 _MADE_READY = """
 import asyncio, gc, sys, threading
 usual = sys.getswitchinterval()
-from screens.streamlit_support import warm_up
+from screens import warm_up
 assert "knowledge.reasoning.advisor" not in sys.modules  # the server comes up first
 assert "screens.session.state" not in sys.modules
 import screens.page
