@@ -217,15 +217,15 @@ def _azure_parts(
             PartKind.LINE, site, PartLocation(Area.SITE, site), state, workloads=names, to=AZURE
         )
     if farms := [workload for workload in replicated if needs_balancer_in_azure(workload)]:
-        # A farm that only grows has its load balancer, but a single VM had none.
-        is_new = any(
-            len(farm.machines_in_roles(Role.MEMBER)) - missing[farm.name] < 2
-            for farm in farms
-            if missing[farm.name]
-        )
+        is_new = any(_becomes_farm_in_azure(farm, missing[farm.name]) for farm in farms)
         state = Ownership.NEW if is_new else Ownership.OWNED
         names = _workload_names(farms)
         yield Part(PartKind.LOAD_BALANCER, site, AZURE, state, "azure", workloads=names)
+
+
+def _becomes_farm_in_azure(farm: Workload, new_vms: int) -> bool:
+    """A farm that only grows has its load balancer, but a single VM had none."""
+    return new_vms > 0 and len(farm.machines_in_roles(Role.MEMBER)) - new_vms < 2
 
 
 def _workload_names(workloads: Sequence[Workload]) -> tuple[str, ...]:

@@ -174,18 +174,7 @@ def discouraged_and_unfollowed_wish_sentences(
     A wish is named once, with all sites or workloads that have it. ``without`` are discouraged
     wishes that the caller tells itself.
     """
-    discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
-    ours = [Unfollowed(*wish) for wish in blueprint.our_discouraged_wishes]
-    theirs = [wish for wish in discouraged if wish not in (*without, *ours)]
-    present = [Unfollowed(*wish) for wish in blueprint.present_discouraged_wishes]
-    described = blueprint.dedicated_networks_assessed_as_shared
-    for key, wishes in (
-        ("wishes.discouraged", [wish for wish in theirs if wish not in present]),
-        ("wishes.existing", [wish for wish in theirs if wish in present]),
-        ("wishes.ours", [wish for wish in ours if wish not in without]),
-        ("assessment.unfollowed", [wish for wish in blueprint.unfollowed if wish not in described]),
-        ("wishes.shared-ports", described),
-    ):
+    for key, wishes in _wishes_by_wording_key(blueprint, without).items():
         alike = group_by_key((blueprint.grounds_of_wishes[wish], wish.name) for wish in wishes)
         if not alike:
             continue
@@ -196,9 +185,26 @@ def discouraged_and_unfollowed_wish_sentences(
         yield SourcedText(
             phrase(key, language, items=join_phrases_for_table_cell(dict.fromkeys(items), language))
         )
-        if with_reasons and wishes is not described:
+        if with_reasons and key != "wishes.shared-ports":
             reasons = (refusal_reason_sentences(ground, language)[0] for ground in alike)
             yield from {reason.text: reason for reason in reasons}.values()
+
+
+def _wishes_by_wording_key(
+    blueprint: Blueprint, without: Collection[Unfollowed]
+) -> dict[str, list[Unfollowed]]:
+    discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
+    ours = [Unfollowed(*wish) for wish in blueprint.our_discouraged_wishes]
+    theirs = [wish for wish in discouraged if wish not in (*without, *ours)]
+    present = [Unfollowed(*wish) for wish in blueprint.present_discouraged_wishes]
+    described = blueprint.dedicated_networks_assessed_as_shared
+    return {
+        "wishes.discouraged": [wish for wish in theirs if wish not in present],
+        "wishes.existing": [wish for wish in theirs if wish in present],
+        "wishes.ours": [wish for wish in ours if wish not in without],
+        "assessment.unfollowed": [wish for wish in blueprint.unfollowed if wish not in described],
+        "wishes.shared-ports": [*described],
+    }
 
 
 def _wished_option_with_subjects_text(

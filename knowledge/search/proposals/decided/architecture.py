@@ -86,9 +86,7 @@ def _architecture_of_latest_version(
             continue
         was, now = paired.was.answers, {**paired.now.answers, **paired.proposed}
         edited = {key for key in (*was, *now) if was.get(key) != now.get(key)}
-        absent = [key for key in optional if key in by_id(paired.kind) and is_unanswered(was, key)]
-        if OWNED in edited:  # a repository that is ordered later comes with its off-site copy
-            absent = [key for key in absent if key != NEW_STORE]
+        absent = _parts_signed_as_absent(paired, optional, edited)
         is_same = edited.isdisjoint(_DEFINING) and _has_same_members_and_overrides(paired)
         owner = paired.kind, (paired.now.name,) if paired.now.name else ()
         answers = {
@@ -99,6 +97,17 @@ def _architecture_of_latest_version(
             if holds_after_edit(key, edited, is_workload=paired.kind == "workload")
         }
         yield owner, answers
+
+
+def _parts_signed_as_absent(
+    paired: SignedEntity, optional: Iterable[str], edited: set[str]
+) -> Iterator[str]:
+    """Yield the parts that stay out. A repository that is ordered later gets its off-site copy."""
+    for key in optional:
+        is_open_again = key == NEW_STORE and OWNED in edited
+        was_absent = key in by_id(paired.kind) and is_unanswered(paired.was.answers, key)
+        if was_absent and not is_open_again:
+            yield key
 
 
 def _sites_joined_since_signing(entities: Iterable[SignedEntity]) -> set[str]:
