@@ -23,6 +23,7 @@ from knowledge.estate.blueprint.storage_traffic import (
 )
 from knowledge.estate.planning.storage_parts import virtual_san_mirror_ports_per_host
 from knowledge.reasoning.explain.shared_ports import OWN, PATTERN
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.text.catalogue import key_for_count, phrase, wording_catalogue
 from knowledge.text.estate.places import cluster_display_name
 from knowledge.text.explanation import option_label
@@ -342,20 +343,21 @@ class HostNetworks:
         The warning comes in several forms, the longest first.
         """
         refused = [
-            (plan.name, plan.decision.partition("/")[0], plan.option)
+            RequestedOption(plan.name, plan.decision.partition("/")[0], plan.option)
             for plans in (self.blueprint.obstacles, self.blueprint.unfollowed)
             for plan in plans
             if plan.option
         ]
-        for key, plans in (
+        for key, wishes in (
             ("refused", refused),
             ("discouraged", self.blueprint.discouraged_wishes),
         ):
             named = self.join_non_empty_with_commas(
-                self._label_of_planned_option(topic, option)
-                for site, topic, option in sorted(set(plans))
-                if site == self.site and topic.partition(".")[2] == kind
-                if key != "refused" or self._site_choice_for_topic(topic).option != option
+                self._label_of_planned_option(wish.decision, wish.option)
+                for wish in sorted(set(wishes))
+                if wish.name == self.site and wish.decision.partition(".")[2] == kind
+                if key != "refused"
+                or self._site_choice_for_topic(wish.decision).option != wish.option
             )
             if named:
                 return self.wordings_from_longest_to_shortest(key, plans=named)

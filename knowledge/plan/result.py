@@ -11,7 +11,7 @@ from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.fixes.problems import problems_covered, problems_of
 from knowledge.plan.causes import with_consequences
 from knowledge.plan.model import Plan
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 
 
 def conditions_besides_plan(advice: Advice, plan: Plan) -> list[Condition]:
@@ -38,10 +38,10 @@ def answers_needed_by_plan(advice: Advice, plan: Plan) -> list[AnswerKey]:
     return [key for key in now if key not in was]
 
 
-def objections_removed_by_plan(advice: Advice, after: Advice) -> list[Unfollowed]:
+def objections_removed_by_plan(advice: Advice, after: Advice) -> list[RequestedOption]:
     """Return the discouraged wishes that the plan settles, so that its rows tell them."""
     was, now = (briefing_of(state).blueprint.discouraged_wishes for state in (advice, after))
-    wishes = (Unfollowed(*wish) for wish in was if wish not in now)
+    wishes = (wish for wish in was if wish not in now)
     return [wish for wish in wishes if wish.decision != "guest_layer"]  # two layers are always told
 
 

@@ -207,13 +207,13 @@ def _with_statements(
 def _layered_on_request(blueprint: Blueprint) -> list[str]:
     """Return the systems whose guest cluster on a host cluster is discouraged, and not our idea."""
     return [
-        name
-        for name, topic, option in blueprint.discouraged_wishes
-        if (topic, option) == ("guest_layer", _GUEST_CLUSTER)
-        if (name, topic, option) not in blueprint.our_discouraged_wishes
+        wish.name
+        for wish in blueprint.discouraged_wishes
+        if (wish.decision, wish.option) == ("guest_layer", _GUEST_CLUSTER)
+        if wish not in blueprint.our_discouraged_wishes
         if any(
             vm.cluster in blueprint.clusters and blueprint.clusters[vm.cluster].clustered
-            for vm in blueprint.workloads[name].machines
+            for vm in blueprint.workloads[wish.name].machines
         )
     ]
 

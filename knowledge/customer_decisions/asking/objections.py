@@ -30,7 +30,7 @@ from knowledge.fixes.model import (
 )
 from knowledge.plan.model import Plan
 from knowledge.reasoning.decisive import strongest_cited_record
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.reasoning.inference.drawbacks import WISH_DISCOURAGED
 from knowledge.search.changes import Edit, Point
 from knowledge.search.declared_changes import is_stated
@@ -89,10 +89,11 @@ def decisions_on_discouraged_settings(
     blueprint = blueprint_of(advice)
     left = blueprint_of(plan.unmarked.after if plan else advice).discouraged_wishes
     found = []
-    for name, topic, option in blueprint.discouraged_wishes:
-        if (name, topic, option) in blueprint.our_discouraged_wishes:
+    for wish in blueprint.discouraged_wishes:
+        if wish in blueprint.our_discouraged_wishes:
             continue
-        decision = advice.decision(topic, name)
+        topic, option = wish.decision, wish.option
+        decision = advice.decision(topic, wish.name)
         reason, advised = (
             _firm_objection(advice, decision.option(option)),
             _advised_option(advice, decision),
@@ -100,7 +101,7 @@ def decisions_on_discouraged_settings(
         if not (reason and advised and is_stated(advice, _point_of(decision))):
             continue
         warnings = _warnings_on_same_cause(advice, decision, reason)
-        if (name, topic, option) in left and not _is_covered(decision, warnings, others):
+        if wish in left and not _is_covered(decision, warnings, others):
             record = strongest_cited_record(reason).id
             objection = Objection(topic, option, advised, record, _runs_today(advice, decision))
             found.append((objection, (decision, reason, warnings)))
@@ -111,7 +112,7 @@ def decisions_on_discouraged_settings(
             yield row
 
 
-def offers_to_change(decision: CustomerDecision, wish: Unfollowed) -> bool:
+def offers_to_change(decision: CustomerDecision, wish: RequestedOption) -> bool:
     """Return whether a trade has an option that replaces a discouraged one."""
     if isinstance(decision, Discouraged):
         names = decision.sites or decision.workloads
@@ -209,7 +210,7 @@ def _is_covered(
     decision: DecisionTaken, warnings: set[str], others: Iterable[CustomerDecision]
 ) -> bool:
     """Return whether another row has one of the warnings, or offers to change the same setting."""
-    wish = Unfollowed(decision.name, decision.topic, decision.wish)
+    wish = RequestedOption(decision.name, decision.topic, decision.wish)
     for other in others:
         is_changed = offers_to_change(other, wish)
         if isinstance(other, DesignProblem) and other.has_recommended_fix:

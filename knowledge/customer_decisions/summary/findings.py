@@ -70,7 +70,7 @@ from knowledge.plan.leaving_out import (
 from knowledge.plan.model import Plan
 from knowledge.plan.planning import advice_after_every_fix, plan_of, plan_with_accepted_misses
 from knowledge.plan.result import objections_removed_by_plan
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.search.changes import Point
 from knowledge.search.effort import ROOM
 from knowledge.search.proposals.variants import draft_of
@@ -346,12 +346,11 @@ def changes_without_row(advice: Advice) -> list[PlannedChange]:
     return [change for key, change in blueprint_of(advice).planned.items() if key not in told]
 
 
-def decisions_by_objection(advice: Advice) -> dict[Unfollowed, NumberedDecision]:
+def decisions_by_objection(advice: Advice) -> dict[RequestedOption, NumberedDecision]:
     """Return each discouraged option of today that a row tells, whether it is open or accepted."""
-    discouraged = (Unfollowed(*wish) for wish in blueprint_of(advice).discouraged_wishes)
     told = {
         wish: row
-        for wish in discouraged
+        for wish in blueprint_of(advice).discouraged_wishes
         for row in numbered_decisions(advice)
         if row.decision.topic != TWO_LAYERS and offers_to_change(row.decision, wish)
     }
@@ -360,15 +359,11 @@ def decisions_by_objection(advice: Advice) -> dict[Unfollowed, NumberedDecision]
         if change and not finding.numbered.is_taken:
             wishes = objections_removed_by_plan(advice, change.after)
             earlier = blueprint_of(change.before).discouraged_wishes
-            told |= {
-                wish: finding.numbered
-                for wish in wishes
-                if (wish.name, wish.decision, wish.option) in earlier
-            }
+            told |= {wish: finding.numbered for wish in wishes if wish in earlier}
     return told
 
 
-def objections_told_by_rows(advice: Advice) -> list[Unfollowed]:
+def objections_told_by_rows(advice: Advice) -> list[RequestedOption]:
     """Return the discouraged options that the opening need not repeat."""
     removed = objections_removed_by_plan(advice, advice_after_all_changes(advice))
     return [*removed, *decisions_by_objection(advice)]

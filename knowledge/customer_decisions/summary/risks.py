@@ -22,7 +22,7 @@ from knowledge.customer_decisions.log.warned import is_shown_by_failing_check
 from knowledge.customer_decisions.summary.findings import decisions_by_objection, findings_of
 from knowledge.estate.assessment.risks import Risk
 from knowledge.estate.planning.assumed_providers import assumed_providers_by_workload
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.reasoning.inference.drawbacks import WISH_DISCOURAGED
 from knowledge.search.trials import MISSED
 from knowledge.tables.warnings import Harmless, warning_entries_by_finding
@@ -83,7 +83,7 @@ def decisions_telling_risk(advice: Advice, risk: RemainingRisk) -> list[Numbered
 
 def row_objecting_to(advice: Advice, decision: DecisionTaken) -> NumberedDecision | None:
     """Return the row whose issue is the objection to a chosen option."""
-    wish = Unfollowed(decision.name, decision.topic, decision.chosen)
+    wish = RequestedOption(decision.name, decision.topic, decision.chosen)
     rows = (row for row in numbered_decisions(advice) if isinstance(row.decision, Discouraged))
     return next((row for row in rows if offers_to_change(row.decision, wish)), None)
 
@@ -92,7 +92,8 @@ def _decisions_on_discouraged_options(advice: Advice, risk: Risk) -> list[Number
     """Return the rows that tell the options; none if one of them has no row."""
     rows = decisions_by_objection(advice)
     found = [
-        rows.get(Unfollowed(noted.name, noted.decision, noted.option)) for noted in risk.findings
+        rows.get(RequestedOption(noted.name, noted.decision, noted.option))
+        for noted in risk.findings
     ]
     return [*{row.id: row for row in found if row}.values()] if all(found) else []
 

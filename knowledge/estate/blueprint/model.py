@@ -40,7 +40,7 @@ from knowledge.estate.blueprint.workload import Requirement as Requirement
 from knowledge.estate.blueprint.workload import Workload as Workload
 from knowledge.reasoning.explain.grounds import Ground
 from knowledge.reasoning.explain.obstacles import Obstacle
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.tables.warnings import Effect
 
 CHANGE_RATE = "second_copy.changed_gb"
@@ -111,12 +111,12 @@ class Blueprint:
     dependencies: Mapping[str, tuple[Dependency, ...]]
     directories: Mapping[str, tuple[str, ...]]
     obstacles: tuple[Obstacle, ...]
-    unfollowed: tuple[Unfollowed, ...]
+    unfollowed: tuple[RequestedOption, ...]
     unknown: tuple[AnswerKey, ...]
     bad_dependencies: tuple[tuple[str, str, str], ...]
     terms: PurchaseTerms = field(default_factory=PurchaseTerms)
     plan_faults: tuple[tuple[str, str, str, str], ...] = ()
-    discouraged_wishes: tuple[tuple[str, str, str], ...] = ()
+    discouraged_wishes: tuple[RequestedOption, ...] = ()
     guests_out_of_support: frozenset[str] = frozenset()
     denials: tuple[Denial, ...] = ()
     unconnected: frozenset[frozenset[str]] = frozenset()
@@ -132,7 +132,7 @@ class Blueprint:
     """The facts that have to change first; the rest of the blueprint assumes they have."""
     grounds: Mapping[tuple[str, str], Ground] = field(default_factory=dict)
     """Why each site or workload with obstacles is refused, by its name and cluster."""
-    grounds_of_wishes: Mapping[Unfollowed, Ground] = field(default_factory=dict)
+    grounds_of_wishes: Mapping[RequestedOption, Ground] = field(default_factory=dict)
     """What speaks against each wish that is not followed, or is built although discouraged."""
     statements: Statements = field(default_factory=Statements)
     grounds_of_workloads: Mapping[tuple[str, str], Ground] = field(default_factory=dict)
@@ -143,11 +143,13 @@ class Blueprint:
         default_factory=dict, compare=False
     )
     """The Ethernet ports by site and speed of a signed order that counts none for devices."""
-    our_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
+    our_discouraged_wishes: tuple[RequestedOption, ...] = field(default=(), compare=False)
     """Those of ``discouraged_wishes`` that we proposed or recommended."""
-    present_discouraged_wishes: tuple[tuple[str, str, str], ...] = field(default=(), compare=False)
+    present_discouraged_wishes: tuple[RequestedOption, ...] = field(default=(), compare=False)
     """Those that describe an existing site as it is today, so that nobody need have asked."""
-    dedicated_networks_assessed_as_shared: tuple[Unfollowed, ...] = field(default=(), compare=False)
+    dedicated_networks_assessed_as_shared: tuple[RequestedOption, ...] = field(
+        default=(), compare=False
+    )
     """Those of ``unfollowed`` that describe the networks of an existing site, and are no wishes."""
     test_directories: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
     """For each test system, the ``directories`` with the test controllers among them."""

@@ -27,8 +27,8 @@ _WITHOUT_PORTS = ("nothing", "set")
 
 
 @dataclass(frozen=True, slots=True, order=True)
-class Unfollowed:
-    """An ``option`` that was requested for a site or workload, but is not built."""
+class RequestedOption:
+    """An ``option`` that was requested for the site or workload ``name``."""
 
     name: str
     decision: str
@@ -40,13 +40,13 @@ class Unfollowed:
         return DECISIONS[self.decision].is_wish_a_network_plan or self.decision == PATTERN
 
 
-def displaced_wishes_and_overrides(advice: Advice) -> tuple[Unfollowed, ...]:
+def displaced_wishes_and_overrides(advice: Advice) -> tuple[RequestedOption, ...]:
     """Return the wishes, plans and overrides that another choice displaces.
 
     A refused wish is left out, because it is reported as an obstacle.
     """
     overrides = (
-        Unfollowed(finding.name, finding.override.decision, finding.override.option)
+        RequestedOption(finding.name, finding.override.decision, finding.override.option)
         for finding in advice.findings
         if finding.id == WITHOUT_EFFECT and finding.override
     )
@@ -54,7 +54,7 @@ def displaced_wishes_and_overrides(advice: Advice) -> tuple[Unfollowed, ...]:
     return tuple(sorted({*(wishes - _replaced_by_plans(advice, wishes)), *overrides}))
 
 
-def _replaced_by_plans(advice: Advice, displaced: set[Unfollowed]) -> set[Unfollowed]:
+def _replaced_by_plans(advice: Advice, displaced: set[RequestedOption]) -> set[RequestedOption]:
     """Return the networks that a site has today, until a planned change. They are no wishes."""
     described = {
         wish
@@ -69,10 +69,10 @@ def _replaced_by_plans(advice: Advice, displaced: set[Unfollowed]) -> set[Unfoll
     return described.difference(_displaced_wishes(today))
 
 
-def wishes_built_although_discouraged(advice: Advice) -> tuple[tuple[str, str, str], ...]:
-    """Return the site or workload, topic and option of each discouraged wish that is built."""
+def wishes_built_although_discouraged(advice: Advice) -> tuple[RequestedOption, ...]:
+    """Return each discouraged wish that is built."""
     return tuple(
-        (decision.name, decision.topic, option.id)
+        RequestedOption(decision.name, decision.topic, option.id)
         for decision in advice.decisions
         if decision.wish
         for option in decision.options
@@ -89,7 +89,7 @@ def _option_built(advice: Advice, decision: DecisionTaken) -> str:
     return decision.chosen
 
 
-def _displaced_wishes(advice: Advice) -> Iterator[Unfollowed]:
+def _displaced_wishes(advice: Advice) -> Iterator[RequestedOption]:
     refused = {(obstacle.decision, obstacle.option) for obstacle in obstacles_to_design(advice)}
     for entity in (*advice.design.sites, *advice.design.workloads):
         for question, answer in entity.answers.items():
@@ -101,7 +101,7 @@ def _displaced_wishes(advice: Advice) -> Iterator[Unfollowed]:
             if (decision.id, option) not in refused and not _is_wish_followed(
                 advice, decision, option
             ):
-                yield Unfollowed(entity.name, decision.topic, option)
+                yield RequestedOption(entity.name, decision.topic, option)
 
 
 def _is_wish_followed(advice: Advice, decision: DecisionTaken, option: str) -> bool:

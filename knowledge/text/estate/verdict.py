@@ -14,7 +14,7 @@ from knowledge.estate.assessment.evaluate import Assessment
 from knowledge.estate.blueprint.model import Blueprint
 from knowledge.guidance import guidance
 from knowledge.reasoning.explain.grounds import Ground
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.text.catalogue import first_existing_phrase, join_with_catalogue_separators, phrase
 from knowledge.text.estate.assessment import (
     assumed_daily_change_remark,
@@ -48,7 +48,7 @@ def design_verdict_with_sources(assessment: Assessment, language: str) -> str:
 
 
 def status_and_wish_sentences(
-    briefing: Briefing, language: str, *, without: Collection[Unfollowed] = ()
+    briefing: Briefing, language: str, *, without: Collection[RequestedOption] = ()
 ) -> tuple[list[SourcedText], list[SourcedText]]:
     """Return the sentences on the status and those on wishes, which share one paragraph.
 
@@ -166,7 +166,7 @@ def discouraged_and_unfollowed_wish_sentences(
     blueprint: Blueprint,
     language: str,
     *,
-    without: Collection[Unfollowed] = (),
+    without: Collection[RequestedOption] = (),
     with_reasons: bool = True,
 ) -> Iterator[SourcedText]:
     """Yield the discouraged wishes and the wishes not followed, each kind followed by its reasons.
@@ -191,12 +191,10 @@ def discouraged_and_unfollowed_wish_sentences(
 
 
 def _wishes_by_wording_key(
-    blueprint: Blueprint, without: Collection[Unfollowed]
-) -> dict[str, list[Unfollowed]]:
-    discouraged = [Unfollowed(*wish) for wish in blueprint.discouraged_wishes]
-    ours = [Unfollowed(*wish) for wish in blueprint.our_discouraged_wishes]
-    theirs = [wish for wish in discouraged if wish not in (*without, *ours)]
-    present = [Unfollowed(*wish) for wish in blueprint.present_discouraged_wishes]
+    blueprint: Blueprint, without: Collection[RequestedOption]
+) -> dict[str, list[RequestedOption]]:
+    ours, present = blueprint.our_discouraged_wishes, blueprint.present_discouraged_wishes
+    theirs = [wish for wish in blueprint.discouraged_wishes if wish not in (*without, *ours)]
     described = blueprint.dedicated_networks_assessed_as_shared
     return {
         "wishes.discouraged": [wish for wish in theirs if wish not in present],

@@ -24,7 +24,7 @@ from knowledge.customer_decisions.summary.opening import (
 )
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.guidance import Guidance, sources
-from knowledge.reasoning.explain.unfollowed import Unfollowed
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 from knowledge.search.trade_recommendations import has_existing_guest_cluster
 from knowledge.text.catalogue import first_existing_phrase, key_for_count, phrase
 from knowledge.text.estate.machine_sets import display_name_for_subjects
@@ -114,7 +114,7 @@ def other_wish_sentences(
 ) -> Iterator[SourcedText]:
     """Yield the discouraged and the unfollowed wishes that no row tells."""
     told = [
-        Unfollowed(name, "guest_layer", GUEST_CLUSTER)
+        RequestedOption(name, "guest_layer", GUEST_CLUSTER)
         for numbered in decisions_on_built_guest_clusters(advice)
         for name in numbered.decision.workloads
     ]

@@ -6,6 +6,7 @@ from random import Random
 from facts.design_file import parse
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
+from knowledge.reasoning.explain.unfollowed import RequestedOption
 
 USUAL = {
     "guest-service": {"plan": "own-network", "redundancy": "set", "role": "absent"},
@@ -51,7 +52,7 @@ def test_on_two_ports_only_the_roles_and_the_team_are_followed():
 def test_a_discouraged_role_on_shared_ports_is_built_and_objected_to():
     blueprint = blueprint_with(USUAL | {"csv": USUAL["csv"] | {"role": "3"}})
     assert not blueprint.unfollowed
-    assert blueprint.discouraged_wishes == (("Clinic", "network_role.csv", "3"),)
+    assert blueprint.discouraged_wishes == (RequestedOption("Clinic", "network_role.csv", "3"),)
 
 
 def test_two_dedicated_networks_cannot_share_their_ports():
