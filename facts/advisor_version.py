@@ -1,4 +1,4 @@
 """The version of the advisor, which it records in each design file and signature that it writes."""
 
-__version__ = "1.12.0"
+__version__ = "2.0.0"
 VERSION_KEY = "advisor_version"
