@@ -6,10 +6,8 @@ It stops where the app no longer behaves as ``docs/guide.md`` says. Needs a Japa
 from __future__ import annotations
 
 from collections.abc import Iterator
-from io import BytesIO
 from pathlib import Path
 
-from PIL import Image
 from playwright.sync_api import ViewportSize, expect
 
 from benchmarks.harness import pages, servers
@@ -58,7 +56,7 @@ def job(user: User) -> Iterator[Picture]:
     yield "guide/locations", 610
     user.next("needs")
     user.make_critical(database)
-    yield "guide/needs", 640
+    yield "guide/needs", 720
     user.next("fixed")
     user.type(user.field("site", site, "main", "growth_percent"), "20")
     user.next("follow-up")
@@ -123,12 +121,7 @@ def save(user: User, path: Path, height: int) -> None:
     page.get_by_test_id("stMain").evaluate("main => main.scrollTo(0, 0)")
     settle(page)
     at_rest(page)
-    picture = page.screenshot(clip={"x": 0, "y": 0, "width": SCREEN["width"], "height": height})
-    path.parent.mkdir(exist_ok=True)
-    colours = Image.open(BytesIO(picture)).convert("RGB")
-    # the default method would merge the colours of the statuses, which cover few pixels
-    palette = colours.quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
-    palette.save(path, optimize=True)
+    page.screenshot(path=path, clip={"x": 0, "y": 0, "width": SCREEN["width"], "height": height})
 
 
 def main() -> None:
