@@ -7,6 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from facts.made_up_names import made_up_name
 from facts.question_bank import Question, by_id
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.open_questions import find_open_questions
@@ -89,15 +90,18 @@ class Hand:
         self.changed += 1
         settle(self.page)
 
-    def named(self, entity: str, number: int = 1) -> Place:
-        return Place(entity, (phrase(f"screens.new-{entity}", self.language, number=number),))
+    def first_site(self) -> Place:
+        return Place("site", (made_up_name("site", self.language, 1),))
+
+    def workload(self, number: int = 1) -> Place:
+        return Place("workload", (phrase("screens.new-workload", self.language, number=number),))
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_three_answers_bring_the_first_recommendation(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     hand = Hand(page, language)
-    site, workload = hand.named("site"), hand.named("workload")
+    site, workload = hand.first_site(), hand.workload()
     waiting = phrase("screens.waiting", language)
     hand.answer(site, "host_release", "2022")
     summary = page.get_by_test_id("stMain")
@@ -114,13 +118,13 @@ def test_three_answers_bring_the_first_recommendation(open_page: OpenPage, langu
 def test_a_small_design_takes_few_changes(open_page: OpenPage, language: str) -> None:
     """One site, two hosts with iSCSI storage, three workloads with a requirement or two each."""
     hand = Hand(open_page(language), language)
-    site = hand.rename(hand.named("site"), "Nagoya")
+    site = hand.rename(hand.first_site(), "Nagoya")
     hand.answer(site, "host_release", "2022")
     hand.answer(site, "host_count", "2")
     hand.unfold(site, "shared_storage")
     hand.answer(site, "shared_storage.iscsi", "yes")
 
-    orders = hand.rename(hand.named("workload"), "ORDERS-01")
+    orders = hand.rename(hand.workload(), "ORDERS-01")
     hand.answer(orders, "product", "sql-server")
     hand.unfold(orders, "system")
     hand.answer(orders, "deployment", "ag")
@@ -128,7 +132,7 @@ def test_a_small_design_takes_few_changes(open_page: OpenPage, language: str) ->
     hand.answer(orders, "survive.maintenance", "yes")
 
     hand.press("add-workload")
-    stock = hand.rename(hand.named("workload", 2), "STOCK-01")
+    stock = hand.rename(hand.workload(2), "STOCK-01")
     hand.answer(stock, "product", "other")
     hand.answer(stock, "survive.guest-system", "yes")
     hand.answer(stock, "survive.maintenance", "yes")
@@ -158,7 +162,7 @@ def test_a_small_design_takes_few_changes(open_page: OpenPage, language: str) ->
 def test_the_next_open_question_gets_the_focus(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     hand = Hand(page, language)
-    site = hand.named("site")
+    site = hand.first_site()
     hand.press("next-open")
     field = hand.field(site, "host_release")
     expect(field.get_by_role("combobox")).to_be_focused()
@@ -167,7 +171,7 @@ def test_the_next_open_question_gets_the_focus(open_page: OpenPage, language: st
     page.keyboard.press("Enter")
     settle(page)
     hand.press("next-open")
-    product = hand.field(hand.named("workload"), "product")
+    product = hand.field(hand.workload(), "product")
     expect(product.get_by_role("combobox")).to_be_focused()
     expect(product).to_be_in_viewport()
 
@@ -207,7 +211,7 @@ def test_a_new_workload_can_be_named_at_once(open_page: OpenPage) -> None:
     page = open_page("en")
     hand = Hand(page, "en")
     hand.press("add-workload")
-    added = hand.named("workload", 2)
+    added = hand.workload(2)
     expect(hand.widget(f"{added.widget_key}\nname").get_by_role("textbox")).to_be_focused()
 
 

@@ -52,9 +52,7 @@ def test_the_first_page_of_a_server_fills_its_fields(contexts: NewContext) -> No
         settle(page)
         fields = page.get_by_test_id("stSidebar").locator("[class*=-name] input").all()
         shown = [one.input_value() for one in fields]
-        assert shown == [
-            phrase(f"screens.new-{one}", "en", number=1) for one in ("site", "workload")
-        ]
+        assert shown == ["Site 1", phrase("screens.new-workload", "en", number=1)]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
