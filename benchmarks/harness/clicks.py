@@ -149,8 +149,5 @@ def _take_turns(found: Compared, page: Page, beside: Page, workload: str, rounds
 def _typed(page: Page, field: Locator, text: str) -> Click:
     """Type an answer; the time begins when Enter is pressed."""
     field.scroll_into_view_if_needed()
-    page.wait_for_timeout(300)  # a list closes when what is below it scrolls
-    field.click()
     field.fill(text)
-    page.get_by_role("option").filter(has_text=text).wait_for()
     return pages.clicked(page, field, key="Enter")
