@@ -206,13 +206,7 @@ def _azure_parts(
         if others := tuple(name for name in names if missing[name]):
             vms = tuple(missing[name] for name in others)
             yield Part(PartKind.AZURE, site, AZURE, Ownership.NEW, workloads=others, new_vms=vms)
-        state = (
-            Ownership.OWNED
-            if stated_number_or_none(answers[BANDWIDTH].value)
-            else Ownership.UNKNOWN
-        )
-        if answers[NEW_LINE].value == "yes" and answers[BANDWIDTH].value in BLANKS:
-            state = Ownership.NEW
+        state = _ownership_of_line_to_azure(answers)
         yield Part(
             PartKind.LINE, site, PartLocation(Area.SITE, site), state, workloads=names, to=AZURE
         )
@@ -221,6 +215,13 @@ def _azure_parts(
         state = Ownership.NEW if is_new else Ownership.OWNED
         names = _workload_names(farms)
         yield Part(PartKind.LOAD_BALANCER, site, AZURE, state, "azure", workloads=names)
+
+
+def _ownership_of_line_to_azure(answers: Mapping[str, Answer]) -> Ownership:
+    bandwidth = answers[BANDWIDTH].value
+    if answers[NEW_LINE].value == "yes" and bandwidth in BLANKS:
+        return Ownership.NEW
+    return Ownership.OWNED if stated_number_or_none(bandwidth) else Ownership.UNKNOWN
 
 
 def _becomes_farm_in_azure(farm: Workload, new_vms: int) -> bool:
