@@ -22,6 +22,12 @@ def is_shortage(row: Check) -> bool:
     return row.measure in SIZE_MEASURES or no_room or row.reason == Cause.COPY_FALLS_BEHIND
 
 
+def is_memory_shortage(row: Check) -> bool:
+    """Return whether a row concerns the hosts' memory, or a recovery that finds no room on them."""
+    no_room = any(step.cause in (Cause.NO_ROOM, Cause.NO_ROOM_AT_TARGET) for step in row.chain)
+    return row.measure is Measure.MEMORY or no_room
+
+
 def achievable_limit(row: Check) -> int | None:
     """Return the RTO or RPO that a row would meet, in seconds; None if there is none.
 
