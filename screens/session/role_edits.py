@@ -12,7 +12,7 @@ from facts.design import Design, Entity
 from facts.pairs import SHARES_LOAD, SHARING_DEPLOYMENTS, is_single_pair_or_has_no_pairs
 from facts.products import product_named_by_answer
 from facts.question_bank import PROPOSE, Value
-from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL
+from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL, size_questions_still_at_preset
 from knowledge.text.catalogue import first_existing_phrase
 from screens.session.design_edits import (
     Place,
@@ -68,16 +68,22 @@ def with_workload_product_changed(
 ) -> tuple[Design, str]:
     """Return the design with a workload's product changed, and the workload's new name.
 
-    A name and sizes that were defaults of the old product become those of the new product.
+    A name and sizes that came with the old product become those of the new product. What the user
+    typed or confirmed stays.
     """
     old = str(design.workload(name).answers.get("product"))
+    presets = size_questions_still_at_preset(design.workload(name))
     design = with_answers_at_place(design, Place("workload", (name,)), {"product": product})
     workload = design.workload(name)
     if workload.machines or old == product or not {old, product} <= TYPICAL.keys():
         return design, name
-    sizes = zip(QUESTIONS, TYPICAL[old], TYPICAL[product], strict=True)
-    untouched = {key: new for key, typical, new in sizes if workload.answers.get(key) == typical}
-    resized = replace(workload, answers={**workload.answers, **untouched})
+    sizes = {
+        key: new for key, new in zip(QUESTIONS, TYPICAL[product], strict=True) if key in presets
+    }
+    resized = replace(workload, answers={**workload.answers, **sizes}, typical_size=bool(presets))
+    # A preset is known by its value, so a typed size that the new role shares would pass for one.
+    if not set(presets).issuperset(size_questions_still_at_preset(resized)):
+        resized = resized.confirming(QUESTIONS)
     new_name = name
     if workload.has_role_name:
         new_name = name_numbered_if_taken(
