@@ -47,7 +47,6 @@ def show_page() -> None:
 
     Its title never names the project, because browsers keep titles in their history.
     """
-    finish_callbacks.record_run_start()
     open_tab.sync_open_screen_with_url()
     st.set_page_config(
         page_title=ui_text("screens.title"),
@@ -90,13 +89,13 @@ def _show_body() -> None:
     else:
         next_question_box = _show_sidebar(pending)
         search = _show_header_and_open_screen(stage, pending)
-    refused_entries.show_notice_if_any()
     goto_question.run_pending_jump()
     if next_question_box is not None:
         progress.show_next_and_needless_questions(next_question_box)
     draft.confirm_draft_shown()
     if search is not None:
         search()
+    refused_entries.show_notice_if_any()
 
 
 def _show_sidebar(pending: intake.Intake | None) -> DeltaGenerator | None:

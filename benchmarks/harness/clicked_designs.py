@@ -11,6 +11,7 @@ from facts.question_bank import Value, by_id
 from screens.questionnaire.sections import expander_name_of_question
 from screens.session.design_edits import Place
 from tests.support.large_design import large_design
+from tests.support.screens.widget_keys import key_of_place
 
 QUESTION = "survive.site"
 """Whether the first workload has to survive the loss of its site: decides on its second copy."""
@@ -21,7 +22,7 @@ TYPED = "tolerated.outage"
 def expander_key(place: Place, question: str) -> str:
     """The key of the expander that holds a question."""
     part = expander_name_of_question(by_id(place.entity)[question])
-    return f"{place.widget_key}\n{part}"
+    return f"{key_of_place(place)}\n{part}"
 
 
 def small() -> Design:

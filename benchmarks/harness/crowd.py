@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from benchmarks.harness import clicked_designs, servers
 from benchmarks.harness.remote_user import RemoteUser
 from screens.session.design_edits import places_of_kind
+from tests.support.screens.widget_keys import key_of_place
 
 EVERY_S = 5
 _EXAMPLE = "reference-design-2022"
@@ -39,7 +40,7 @@ def at_once(users: int, seconds: int, *, processes: int = 1) -> Crowd:
     """
     place = places_of_kind(clicked_designs.reference(), "workload")[0]
     expander = clicked_designs.expander_key(place, _QUESTIONS[0])
-    keys = [f"{place.widget_key}\n{question}\nen" for question in _QUESTIONS]
+    keys = [f"{key_of_place(place)}\n{question}\nen" for question in _QUESTIONS]
     with tempfile.TemporaryFile() as log, ExitStack() as stack:
         started = [
             stack.enter_context(servers.running(servers.ADVISOR, log=log)) for _ in range(processes)

@@ -23,7 +23,7 @@ def show_duplicate_buttons(design: Design, place: Place) -> None:
     room = min(_MAX_COPIES, MAX_WORKLOADS - len(design.workloads))
     st.button(
         ui_text("screens.copy"),
-        key=f"{place.widget_key}\ncopy",
+        key=f"{selection.widget_key(place)}\ncopy",
         on_click=_add_workload_copies,
         args=(place, ""),
         disabled=room < 1,
@@ -34,17 +34,17 @@ def show_duplicate_buttons(design: Design, place: Place) -> None:
         return
     several = show_lazy_popover(
         ui_text("screens.copies"),
-        f"{place.widget_key}\ncopies",
+        f"{selection.widget_key(place)}\ncopies",
         icon=":material/library_add:",
         type="tertiary",
     )
     if several.open:
         with several:
-            count_key = f"{place.widget_key}\nhow-many"
+            count_key = f"{selection.widget_key(place)}\nhow-many"
             show_count_field(ui_text("screens.copies.count"), count_key, _DEFAULT_COPIES, room)
             st.button(
                 ui_text("screens.copies.add"),
-                key=f"{place.widget_key}\nadd-copies",
+                key=f"{selection.widget_key(place)}\nadd-copies",
                 on_click=_add_workload_copies,
                 args=(place, count_key),
             )
@@ -53,11 +53,12 @@ def show_duplicate_buttons(design: Design, place: Place) -> None:
 def _add_workload_copies(place: Place, count_key: str) -> None:
     """Add one copy, or as many as the field ``count_key`` says, and go to the first copy."""
     count = entered_count(count_key) if count_key else 1
-    if count is None:
+    present = selection.resolve(state.design(), place)
+    if count is None or present is None:
         return
     before = {workload.name for workload in state.design().workloads}
-    state.commit_edited_design(with_copies_of_workload(state.design(), place.names[0], count))
+    state.commit_edited_design(with_copies_of_workload(state.design(), present.names[0], count))
     added = (workload.name for workload in state.design().workloads if workload.name not in before)
-    first = Place("workload", (next(added, place.names[0]),))
+    first = Place("workload", (next(added, present.names[0]),))
     selection.select_place(first)
     goto_question.focus_widget(name_field_key(first))

@@ -46,7 +46,7 @@ def show_all_planned_changes() -> None:
             st.markdown(text)  # it follows from other answers, so it cannot be dropped
             continue
         _show_text_with_drop_plan_button(
-            text, place, change.question, f"plans\n{place.widget_key}\n{key.question}"
+            text, place, change.question, f"plans\n{selection.widget_key(place)}\n{key.question}"
         )
 
 

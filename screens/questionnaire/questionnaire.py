@@ -164,7 +164,7 @@ def show_place_selector(
     places = among or places_of_kind(design, entity)
     shown = selection.selected_or_first_place(design, entity)
     if among and shown not in among:
-        shown = among[0]
+        shown = selection.identified(among[0])
     if len(places) < 2:
         return shown
     key = f"focus{scope}\n{entity}\n{current_language()}"
@@ -177,9 +177,16 @@ def show_place_selector(
         format_func=labels.__getitem__,
         key=key,
         width=400,
-        on_change=lambda: selection.select_place(st.session_state[key]),
+        on_change=_select_chosen_place,
+        args=(key,),
     )
     return shown
+
+
+def _select_chosen_place(key: str) -> None:
+    # Just after a renaming the browser still reports the old name, which arrives as plain text.
+    if isinstance(chosen := st.session_state[key], Place):
+        selection.select_place(chosen)
 
 
 def _show_site_or_workload_form(
@@ -258,8 +265,10 @@ def _show_wan_link_form(design: Design) -> None:
         st.markdown("##### " + ui_text("screens.links"))
     if place := show_place_selector(design, "link"):
         answers = resolved_answers_at_place(place)
-        with sections.show_form_expander(place, LINK, place_title(place)) as details:
+        # The label is part of an expander's identity, so the names stand inside.
+        with sections.show_form_expander(place, LINK, ui_text("screens.group.link")) as details:
             if details.open:
+                st.markdown(in_small_letters(place_title(place)))
                 _show_questions(place, answers, _answers_to_show(answers))
 
 

@@ -9,6 +9,7 @@ import streamlit as st
 
 from facts.question_bank import Question
 from screens.session.design_edits import Place
+from screens.session.selection import widget_key
 
 if TYPE_CHECKING:
     from streamlit.elements.lib.mutable_expander_container import ExpanderContainer
@@ -85,7 +86,7 @@ def show_form_expander(place: Place, part: str, label: str) -> ExpanderContainer
     It keeps its state when its label changes and when another place of the same kind is selected,
     so that the same questions can be answered for one workload after another.
     """
-    key = f"{place.widget_key}\n{part}"
+    key = f"{widget_key(place)}\n{part}"
     open_keys: dict[tuple[str, str], str] = st.session_state.setdefault(_OPEN, {})
     st.session_state[key] = bool(st.session_state.get(key, (place.entity, part) in open_keys))
     expander = st.expander(label, key=key, on_change=_close_others_if_open, args=(key,))
@@ -100,7 +101,7 @@ def open_expander_of_question(place: Place, question: Question) -> None:
     """Clear the search and open a question's expander. Call this before the expander is built."""
     st.session_state[SEARCH] = ""
     if part := expander_name_of_question(question):
-        key = f"{place.widget_key}\n{part}"
+        key = f"{widget_key(place)}\n{part}"
         st.session_state[key] = True
         _close_others_if_open(key)
 

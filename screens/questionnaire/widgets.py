@@ -92,7 +92,7 @@ def show_question_widget(
 
     A ``short`` label replaces the title and makes the field a compact list.
     """
-    answer, question = answers[name], answers[name].question
+    place, answer, question = selection.identified(place), answers[name], answers[name].question
     given = todays_answers_at(state.design(), place).get(name)
     is_planned = name in planned_answers_at(state.design(), place)
     if question.synonyms and answer.status == GIVEN and not is_planned:
@@ -128,15 +128,15 @@ def show_name_field(place: Place, style: Style = SIDEBAR) -> None:
         ui_text(f"screens.name-of.{place.entity}"),
         name_field_key(place) + style.scope,
         place.names[0],
-        partial(_rename, place),
+        partial(_rename, selection.identified(place)),
         label_visibility=style.label,
     )
 
 
 def show_remove_button(place: Place, scope: str = "", **options: Any) -> None:
     """Show the button that removes a site or workload."""
-    key = "\n".join(filter(None, (place.widget_key, scope, "remove")))
-    remove = partial(selection.remove_site_or_workload, place)
+    key = "\n".join(filter(None, (selection.widget_key(place), scope, "remove")))
+    remove = partial(selection.remove_site_or_workload, selection.identified(place))
     st.button(ui_text("screens.remove"), key=key, type="tertiary", on_click=remove, **options)
 
 
@@ -146,12 +146,14 @@ def question_widget_key(place: Place, question: Question, scope: str = "") -> st
     The key includes the language, so that a switch of language fills every widget from the design
     again.
     """
-    return "\n".join(filter(None, (place.widget_key, scope, question.id, current_language())))
+    return "\n".join(
+        filter(None, (selection.widget_key(place), scope, question.id, current_language()))
+    )
 
 
 def name_field_key(place: Place) -> str:
     """Return the widget key of the field with the name of a site or workload."""
-    return f"{place.widget_key}\nname"
+    return f"{selection.widget_key(place)}\nname"
 
 
 def _show_option_buttons(
@@ -375,6 +377,4 @@ def _rename(place: Place, name: str) -> Problem | None:
     if problem := problem_with_new_name(state.design(), present, name):
         return problem
     state.commit_edited_design(with_site_or_workload_renamed(state.design(), present, name))
-    renamed = Place(present.entity, (name,))
-    selection.record_rename_and_select(present, renamed)
     return None

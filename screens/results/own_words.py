@@ -27,6 +27,8 @@ from knowledge.customer_decisions.log.replies import unmatched_replies
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.briefing.replies import method_choice_text, reply_subject, reply_text
 from screens.session import state
+from screens.session.design_edits import Place
+from screens.session.selection import widget_key
 from screens.streamlit_support.entry_field import show_entry_field
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
 from screens.streamlit_support.language import current_language, ui_text
@@ -83,9 +85,10 @@ def _show_method_reason_field(advice: Advice, method: MethodChoice) -> None:
         save_own_words(design_with_method_reason(state.design(), advice, with_text).own_words)
 
     what = escaped(method_choice_text(method, blueprint_of(advice), current_language()))
+    owner = widget_key(Place("workload", method.workloads[:1]))
     show_entry_field(
         label=ui_text("screens.words.reason-for", choice=what),
-        key=f"own-reason-{method.reply_ids[0]}",
+        key=f"own-reason-{owner}\n{method.event}\n{method.method}",
         stored=method.reason,
         save=save,
     )

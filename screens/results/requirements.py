@@ -37,6 +37,7 @@ from screens.common.summary_text import row_reason_markdown, unescaped_display_n
 from screens.common.verdict_badge import badge
 from screens.results import cure
 from screens.session.design_edits import Place
+from screens.session.selection import widget_key
 from screens.streamlit_support.escape_markdown import (
     escaped,
     in_small_letters,
@@ -58,7 +59,7 @@ def show_requirements_table(index: Index, place: Place, rows: Sequence[Check]) -
         show_requirements_table,
         index.advice,
         language,
-        place.widget_key,
+        widget_key(place),
         work=lambda: _table_rows_worst_first(briefing, about),
     )
     with st.container(key="requirements", gap="small"):
@@ -117,7 +118,7 @@ def _show_requirement_selector_and_details(
         [_row_group_selector_label(briefing, group) for group in groups]
     )
     # A new widget for each advice: a choice that stayed would search for a cure on every answer.
-    token = cached("requirement-token", (index, place.widget_key), lambda: secrets.token_hex(4))
+    token = cached("requirement-token", (index, widget_key(place)), lambda: secrets.token_hex(4))
     chosen = st.selectbox(
         ui_text("screens.requirements.choose"),
         range(len(groups)),

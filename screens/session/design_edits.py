@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import combinations
 
 from facts.design import Design, Entity, Link, same_name
@@ -29,18 +29,15 @@ from screens.session.twin_edits import with_site_name_updated_in_copied_names
 
 @dataclass(frozen=True)
 class Place:
-    """What a question is about: the whole design, a site, a workload, or a link between sites."""
+    """What a question is about: the whole design, a site, a workload, or a link between sites.
+
+    A place that a widget holds on to also has the ``identities`` of what it names
+    (``selection.identified``), by which it is found after a renaming.
+    """
 
     entity: str
     names: tuple[str, ...] = ()
-
-    @property
-    def widget_key(self) -> str:
-        """A unique text for widget keys.
-
-        Its parts are joined by line breaks, which no name contains.
-        """
-        return "\n".join((self.entity, *self.names))
+    identities: tuple[str, ...] = field(default=(), compare=False)
 
     def answer_address(self, question: str) -> Point:
         """Return the address of this place's answer to a question."""

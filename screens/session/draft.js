@@ -111,7 +111,9 @@ async function found(wanted) {
   const drafts = slot === "" ? [] : await newest();
   const draft = drafts.find((one) => one.slot === slot) ?? (wanted ? undefined : drafts[0]);
   if (!draft) return { text: "", slot: "", works: true };
-  return { text: draft.text, slot: (await hold(draft.slot)) ? draft.slot : "", works: true };
+  const held = (await hold(draft.slot)) ? draft.slot : "";
+  // With these, a restarted server gives the fields the keys that they have (identities.py).
+  return { text: draft.text, slot: held, works: true, identities: own.identities };
 }
 
 // Returns whether there was a change and it was stored.
@@ -178,6 +180,16 @@ function watch(component, app) {
   own.observer.observe(app, { attributeFilter });
 }
 
+// A field hands over its text when it is left, but one that was disabled with the connection was
+// never left. It would go on showing a text that the design lacks.
+function resume(app) {
+  app.inert = false;
+  delete own.connection;
+  for (const field of app.querySelectorAll(".stTextInput input, .stTextArea textarea")) {
+    field.dispatchEvent(new FocusEvent("focusout", { bubbles: true }));
+  }
+}
+
 // Operations run in order. A failure is reported, so that the user can save the file.
 function answer({ setTriggerValue }, question, work) {
   own.queue = own.queue.then(work).then(
@@ -191,7 +203,7 @@ export default function (component) {
   if (data.list) return answer(component, { list: data.list }, () => list(data.language));
   const app = document.querySelector("[data-testid=stApp]");
   if (data.shown) {
-    if (data.shown === own.connection) app.inert = false;
+    if (data.shown === own.connection) resume(app);
     return;
   }
   watch(component, app);
@@ -208,6 +220,7 @@ export default function (component) {
     own.woken = false;
     return;
   }
+  own.identities = data.identities;
   const tell = (works) => data.works === works || component.setTriggerValue("found", { works });
   own.queue = own.queue
     .then(async () => {

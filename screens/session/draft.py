@@ -18,7 +18,7 @@ import streamlit as st
 
 from facts.design import Design
 from facts.design_file import IncrementalWriter, Loaded
-from screens.session import state
+from screens.session import identities, state
 from screens.session.design_edits import is_blank_design
 from screens.session.draft_format import (
     Draft,
@@ -67,6 +67,7 @@ def sync_draft_with_browser(pending: PendingImport | None = None) -> None:
         data={
             "ask": request,
             "works": _browser_storage_works(),
+            "identities": [(*key, value) for key, value in identities.of(state.design()).items()],
             **({} if request else _storage_instructions_for_browser(pending)),
         },
         on_found_change=lambda: _handle_browser_reply(st.session_state[_KEY].found),
@@ -220,7 +221,8 @@ def _handle_browser_reply(reply: object) -> None:
         slot = ""
     st.session_state[_GONE] = bool(wanted) and not text
     if text and (wanted or is_blank_design(state.design())):
-        _open_draft(read(text), slot, by_hand=bool(wanted))
+        on_page = _parse_identities(reply.get("identities"))
+        _open_draft(read(text), slot, on_page, by_hand=bool(wanted))
     # last, so that the browser is asked again if this run is interrupted earlier
     st.session_state[_REQUEST] = st.session_state[_WANTED] = ""
 
@@ -232,7 +234,16 @@ def _is_reply_to_pending_request(reply: Mapping[object, object]) -> bool:
     return bool(wanted) and reply.get("take") == wanted
 
 
-def _open_draft(draft: Draft, slot: str, *, by_hand: bool) -> None:
+def _parse_identities(rows: object) -> identities.Identities:
+    """Return the identities that the page was last sent, or none unless they are all distinct."""
+    if not isinstance(rows, list) or any(not isinstance(x, list) or len(x) != 3 for x in rows):
+        return {}
+    parsed = {(str(kind), str(name)): str(identity) for kind, name, identity in rows}
+    distinct = {(kind, identity) for (kind, _), identity in parsed.items()}
+    return parsed if len(distinct) == len(parsed) else {}
+
+
+def _open_draft(draft: Draft, slot: str, on_page: identities.Identities, *, by_hand: bool) -> None:
     """Open the design of a draft, or keep its pasted rows for the import.
 
     A draft with problems is reported, and stays unchanged in its slot.
@@ -243,8 +254,11 @@ def _open_draft(draft: Draft, slot: str, *, by_hand: bool) -> None:
         return
     fits = not draft.problems
     if draft.design is not None:
-        open_design = state.switch_to_design if by_hand else state.restore_design_from_draft
-        open_design(draft.design, (slot or secrets.token_hex(8)) if fits else secrets.token_hex(8))
+        own_slot = slot if slot and fits else secrets.token_hex(8)
+        if by_hand:
+            state.switch_to_design(draft.design, own_slot)
+        else:
+            state.restore_design_from_draft(draft.design, own_slot, on_page)
         if draft.notices:
             remember_problems(Loaded(draft.design, (), draft.notices))
     if draft.design is None or not fits:

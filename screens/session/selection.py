@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 import streamlit as st
 
 from facts.design import Design
 from facts.question_bank import Value
-from screens.session import open_tab, state
+from screens.session import identities, open_tab, state
 from screens.session.design_edits import (
     WHOLE,
     Place,
-    link_places_for_all_site_pairs,
     places_of_kind,
     site_and_workload_places,
     with_answers_at_place,
@@ -22,14 +22,13 @@ from screens.streamlit_support import refused_entries
 
 _SELECTED = "focus"
 _LAST = "focus-last"
-_RENAMED = "focus-renamed"
 
 
 def selected_or_first_place(design: Design, entity: str) -> Place | None:
     """Return the selected site, workload or link, else the first; None if the design has none."""
-    places = places_of_kind(design, entity)
     kept: Place | None = st.session_state.get(f"{_SELECTED}-{entity}")
-    return kept if kept in places else next(iter(places), None)
+    first = next(map(identified, places_of_kind(design, entity)), None)
+    return (kept and resolve(design, kept)) or first
 
 
 def place_last_shown_in_why_tab(design: Design, default: Place | None = None) -> Place | None:
@@ -37,18 +36,17 @@ def place_last_shown_in_why_tab(design: Design, default: Place | None = None) ->
 
     If there is none, return ``default``, else the selected workload, else the selected site.
     """
-    places = site_and_workload_places(design)
     kept: Place | None = st.session_state.get(_LAST)
-    if kept in places:
-        return kept
-    if default in places:
+    if kept and (present := resolve(design, kept)):
+        return present
+    if default in site_and_workload_places(design):
         return default
     return selected_or_first_place(design, "workload") or selected_or_first_place(design, "site")
 
 
 def select_place(place: Place) -> None:
     """Select a site, workload or link. The Why tab switches to it only if that tab is open."""
-    st.session_state[f"{_SELECTED}-{place.entity}"] = place
+    st.session_state[f"{_SELECTED}-{place.entity}"] = place = identified(place)
     if place.entity in ("site", "workload") and open_tab.open_screen_name() == open_tab.WHY:
         st.session_state[_LAST] = place
 
@@ -62,28 +60,40 @@ def open_why_tab_for_place(place: Place) -> None:
         select_place(place)
 
 
-def record_rename_and_select(old: Place, new: Place) -> None:
-    """Select a renamed site or workload, and remember its old name."""
-    names: dict[Place, str] = st.session_state.setdefault(_RENAMED, {})
-    names[old] = new.names[0]
-    refused_entries.move(f"{old.widget_key}\n", f"{new.widget_key}\n")
-    select_place(new)
+def identified(place: Place) -> Place:
+    """Return a place with its identities, so that a callback finds it whatever is renamed next."""
+    if place.identities or not place.names:
+        return place
+    identities.of(state.design())  # which brings the names up to date
+    found = (identities.last_bearer_of_name(_kind_of_names(place), name) for name in place.names)
+    pairs = zip(found, place.names, strict=True)
+    return replace(place, identities=tuple(identity or name for identity, name in pairs))
+
+
+def widget_key(place: Place) -> str:
+    """Return how the keys of a place's widgets begin. No edit changes it.
+
+    Its parts are joined by line breaks, which no name contains.
+    """
+    return "\n".join((place.entity, *identified(place).identities))
 
 
 def resolve(design: Design, place: Place) -> Place | None:
-    """Return the place under its current name, or None if it no longer exists.
+    """Return the place under its current name, or None if the design does not have it.
 
     A widget that is used before the page shows a new name still refers to the old name.
     """
-    known = {WHOLE, *site_and_workload_places(design), *link_places_for_all_site_pairs(design)}
-    names: dict[Place, str] = st.session_state.get(_RENAMED, {})
-    entity = "site" if place.entity == "link" else place.entity
-    for _ in range(len(names) + 1):
-        if place in known:
-            return place
-        present = tuple(names.get(Place(entity, (name,)), name) for name in place.names)
-        place = Place(place.entity, present)
-    return None
+    place, kind = identified(place), _kind_of_names(place)
+    present = identities.of(state.design())
+    entities = design.sites if kind == "site" else design.workloads
+    names = {present.get((kind, entity.name)): entity.name for entity in entities}
+    if not names.keys() >= set(place.identities):
+        return None
+    return replace(place, names=tuple(names[identity] for identity in place.identities))
+
+
+def _kind_of_names(place: Place) -> str:
+    return "site" if place.entity == "link" else place.entity
 
 
 def commit_answer_edits(place: Place, edits: Mapping[str, Value | None]) -> None:
@@ -94,6 +104,6 @@ def commit_answer_edits(place: Place, edits: Mapping[str, Value | None]) -> None
 
 def remove_site_or_workload(place: Place) -> None:
     """Callback: remove a site or workload from the design, if it still exists."""
-    refused_entries.discard(f"{place.widget_key}\n")
+    refused_entries.discard(f"{widget_key(place)}\n")
     if present := resolve(state.design(), place):
         state.commit_edited_design(without_site_or_workload(state.design(), present))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import secrets
 from dataclasses import replace
+from typing import NamedTuple
 
 import streamlit as st
 
@@ -18,6 +19,7 @@ from knowledge.incremental_cache import IncrementalCache
 from knowledge.reasoning.resolved_answers import Answers, resolve_all_answers, resolved_answers_of
 from knowledge.search.comparison.names import Names
 from knowledge.search.proposals.variants import advice_on_stated_sites, recommended, stated_design
+from screens.session import identities
 from screens.session.design_edits import (
     blank_design,
     is_blank_design,
@@ -35,6 +37,13 @@ _APPLIED, _ORIGIN, _JUDGED = "applied", "advice-origin", "design-judged"
 _SLOT, _CHANGED, _FORGOTTEN = "design-slot", "design-changed", "design-forgotten"
 _MAX_UNDO_STEPS = 200
 """Designs share what did not change, so a step of the history costs little memory."""
+
+
+class HistoryStep(NamedTuple):
+    """A design that undo or redo returns to, with the identities that its entities had."""
+
+    design: Design
+    identities: identities.Identities
 
 
 def design() -> Design:
@@ -98,7 +107,7 @@ def _replace_design_with_undo_step(changed: Design) -> None:
     old, changed = design(), with_consistent_marks(changed)
     if changed == old and not is_any_name_marked_otherwise(old, changed):
         return
-    _undo_or_redo_stack(_UNDO).append(old)
+    _undo_or_redo_stack(_UNDO).append(HistoryStep(old, identities.of(old)))
     del _undo_or_redo_stack(_UNDO)[:-_MAX_UNDO_STEPS]
     _undo_or_redo_stack(_REDO).clear()
     _keep_last_advice_for_comparison()
@@ -148,18 +157,24 @@ def switch_to_design(opened: Design, slot: str = "", *, new: bool = False) -> No
     Its drafts go to ``slot``, if given. Otherwise they go to a new slot, so that the previous
     design keeps its draft. The slot of an unchanged example or file is reused.
     """
-    changed = is_design_edited()
+    changed, before = is_design_edited(), design()
     refused_entries.discard()
     _replace_design_with_undo_step(opened)
+    if design() is not before:
+        identities.assign(design(), {})
     st.session_state[_BEFORE] = st.session_state[_JUDGED] = None
     st.session_state[_CHANGED] = new
     if slot or changed:
         set_draft_slot(slot)
 
 
-def restore_design_from_draft(kept: Design, slot: str = "") -> None:
-    """Resume a design from a draft, without an undo step."""
+def restore_design_from_draft(kept: Design, slot: str, on_page: identities.Identities) -> None:
+    """Resume a design from a draft, without an undo step.
+
+    ``on_page`` are the identities in the fields of a page that has outlived its server.
+    """
     st.session_state[_DESIGN] = kept
+    identities.assign(kept, on_page)
     st.session_state[_CHANGED] = True
     set_draft_slot(slot)
 
@@ -172,6 +187,7 @@ def is_design_edited() -> bool:
 def clear_design_and_history() -> None:
     """Start with a blank design and forget all earlier ones; the browser then clears its drafts."""
     refused_entries.discard()
+    identities.forget_all()
     derived = (_ADVICE, _ORIGIN, _JUDGED, _BEFORE, _ANSWERS, _PROPOSED)
     for key in (_UNDO, _REDO, *derived, _CHANGED, _SLOT, _APPLIED, _PENDING):
         st.session_state.pop(key, None)
@@ -218,15 +234,17 @@ def redo() -> None:
 
 def _move_in_history(source: str, target: str) -> None:
     if _undo_or_redo_stack(source):
-        _undo_or_redo_stack(target).append(design())
+        _undo_or_redo_stack(target).append(HistoryStep(design(), identities.of(design())))
         _keep_last_advice_for_comparison()
-        st.session_state[_DESIGN] = _undo_or_redo_stack(source).pop()
+        step = _undo_or_redo_stack(source).pop()
+        st.session_state[_DESIGN] = step.design
+        identities.assign(*step)
         st.session_state[_CHANGED] = True
 
 
-def _undo_or_redo_stack(key: str) -> list[Design]:
-    designs: list[Design] = st.session_state.setdefault(key, [])
-    return designs
+def _undo_or_redo_stack(key: str) -> list[HistoryStep]:
+    steps: list[HistoryStep] = st.session_state.setdefault(key, [])
+    return steps
 
 
 def resolved_answers() -> Answers:

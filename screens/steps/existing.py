@@ -42,7 +42,7 @@ def show_existing_site_checkbox(site: Place) -> None:
     show_controlled_widget(
         st.checkbox,
         ui_text("screens.existing.site"),
-        f"{site.widget_key}\nmain\nstanding\nticked",
+        f"{selection.widget_key(site)}\nmain\nstanding\nticked",
         is_existing_site(state.design(), site),
         partial(_commit_site_mark, site),
         help=ui_text("screens.existing.site.how"),
@@ -66,7 +66,7 @@ def show_larger_hosts_fields(site: Place) -> None:
     show_controlled_widget(
         st.checkbox,
         ui_text("screens.existing.larger"),
-        f"{site.widget_key}\nmain\n{larger.COUNT}\nticked",
+        f"{selection.widget_key(site)}\nmain\n{larger.COUNT}\nticked",
         is_ticked,
         commit,
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 
 import streamlit as st
 
@@ -12,7 +12,7 @@ from screens.questionnaire.questionnaire import resolved_answers_at_place
 from screens.questionnaire.widgets import Style, show_question_widget
 from screens.session import state
 from screens.session.design_edits import Place, todays_answers_at
-from screens.session.selection import commit_answer_edits
+from screens.session.selection import commit_answer_edits, widget_key
 from screens.streamlit_support.controlled import show_controlled_widget
 from screens.streamlit_support.entry_field import messages_below
 from screens.streamlit_support.escape_markdown import escaped
@@ -41,7 +41,7 @@ def show_field_with_short_label(place: Place, question: str, style: Style = ADVI
 
 def show_applicable_fields_in_grid(
     place: Place,
-    questions: Iterable[str],
+    questions: Sequence[str],
     columns: int,
     style: Style = ADVISED,
     own_styles: Mapping[str, Style] | None = None,
@@ -50,10 +50,14 @@ def show_applicable_fields_in_grid(
     """Show the given questions that currently apply, in columns, under their short labels."""
     answers = resolved_answers_at_place(place, advised=style.advised)
     asked = [question for question in questions if answers[question].status != NOT_ASKED]
-    for start in range(0, len(asked), columns):
-        with messages_below():
+    rows = {asked[start]: asked[start : start + columns] for start in range(0, len(asked), columns)}
+    for first in questions:
+        if first not in rows:
+            st.empty()  # keeps the place: the browser rebuilds every widget that moves
+            continue
+        with st.container(), messages_below():
             cells = st.columns(columns, vertical_alignment="bottom")
-            for question, cell in zip(asked[start:], cells, strict=False):
+            for question, cell in zip(rows[first], cells, strict=False):
                 label = by_id(place.entity)[question].label[current_language()]
                 with cell:
                     show_question_field(
@@ -74,7 +78,7 @@ def show_checkbox_for_answers(
     is_proposed: bool = False,
 ) -> None:
     """Show a checkbox that sets several answers; clearing it removes them, or sets ``cleared``."""
-    key = "\n".join((place.widget_key, "main", *ticked, "ticked"))
+    key = "\n".join((widget_key(place), "main", *ticked, "ticked"))
     shown = is_proposed or ticked.items() <= todays_answers_at(state.design(), place).items()
 
     def edit(checked: bool) -> None:

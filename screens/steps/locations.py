@@ -63,7 +63,7 @@ _MAX_CARDS = 2
 def show_locations_step() -> None:
     """Show a card for each site, then a card for the link or for adding a distant site."""
     design = state.design()
-    sites = places_of_kind(design, "site")
+    sites = tuple(map(selection.identified, places_of_kind(design, "site")))
     with st.container(horizontal=True, vertical_alignment="bottom"):
         if len(sites) > _MAX_CARDS and (chosen := show_place_selector(design, "site", "main")):
             sites = (chosen,)
@@ -118,7 +118,7 @@ def _show_azure_and_offsite_backup_fields(design: Design, place: Place) -> None:
     title = f"{escaped(place.names[0])}: {ui_text('screens.group.offsite')}"
     st.markdown(f"### {title}", anchors=False)
     for (question, figures), column in zip(_OFFSITE.items(), st.columns(2), strict=True):
-        key = f"{place.widget_key}\nmain\n{question}\nticked"
+        key = f"{selection.widget_key(place)}\nmain\n{question}\nticked"
         label = by_id("site")[question].label[current_language()]
         checked = todays_answers_at(design, place).get(question) == "yes"
         with column:
@@ -150,7 +150,7 @@ def _show_site_card(design: Design, place: Place) -> None:
         branches.show_branch_vm_count_and_buttons(design, place)
     labels = {word: ui_text(f"screens.buildings.{word}") for word in ("no", "yes")}
     key, given = (
-        f"{place.widget_key}\nbuildings\n{current_language()}",
+        f"{selection.widget_key(place)}\nbuildings\n{current_language()}",
         answers.get(TWO_PLACES, "no"),
     )
     show_controlled_choice_widget(
@@ -180,11 +180,15 @@ def _show_site_card(design: Design, place: Place) -> None:
             ticked,
             ui_text("screens.distant.redundant.how"),
         )
-    if place.names[0] == design.sites[0].name and (repaired := with_a_main_site(design)) != design:
+    if place.names[0] == design.sites[0].name and with_a_main_site(design) != design:
         label = ui_text("screens.distant.make-main")
-        st.button(label, "make-main-site", on_click=state.commit_edited_design, args=(repaired,))
+        st.button(label, "make-main-site", on_click=_make_first_site_the_main_one)
     if not branch and len(design.sites) > 1 and not workload_names_at_site(design, *place.names):
         show_remove_button(place, PLAIN.scope, icon=":material/delete:")
+
+
+def _make_first_site_the_main_one() -> None:
+    state.commit_edited_design(with_a_main_site(state.design()))
 
 
 def _commit_yes_or_no_answer(place: Place, question: str, entry: bool | str) -> None:

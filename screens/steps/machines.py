@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from html import escape
 
 import streamlit as st
@@ -10,6 +11,7 @@ from facts.design import Entity
 from facts.design_builder import MAX_WORKLOADS
 from facts.question_bank import UNKNOWN, by_id
 from facts.visible_text import normalise_for_comparison
+from knowledge.briefing.grouping import group_by_key
 from knowledge.tables.typical_sizes import COMMON, TYPICAL, size_questions_still_at_preset
 from screens.common.summary_text import short_escaped_name_list
 from screens.inventory import scope, upload
@@ -48,12 +50,14 @@ _WIDTHS = {
 }
 _PAGE, _PAGE_SIZE = "machines-page", 8
 _QUERY = "machines-search"
-_ADD_AT = "machines-add-at"
+_ADD_AT, _ADDED = "machines-add-at", "machines-added"
 
 
 def show_machines_step() -> None:
     """Show the buttons that add machines, a page of the table, and the ways to import."""
     workloads = _workloads_without_placeholder()
+    if f"add-role-{COMMON[0]}" not in st.session_state:  # the user comes from another screen
+        st.session_state[_ADDED] = []
     _show_site_selector_for_new_vms()
     _show_add_workload_buttons(full=len(workloads) >= MAX_WORKLOADS)
     with st.container(key="machine-table", gap="xsmall"):
@@ -74,13 +78,13 @@ def show_machines_step() -> None:
 
 def set_site_for_new_vms(site: str) -> None:
     """Callback: choose the site at which further VMs are added."""
-    st.session_state[_ADD_AT] = site
+    st.session_state[_ADD_AT] = selection.identified(Place("site", (site,)))
 
 
 def _chosen_site_for_new_vms() -> str:
     """Return the site chosen for new VMs; empty if there is none, or it was removed."""
-    chosen = Place("site", (st.session_state.get(_ADD_AT, ""),))
-    present = selection.resolve(state.design(), chosen)
+    chosen = st.session_state.get(_ADD_AT)
+    present = chosen and selection.resolve(state.design(), chosen)
     return present.names[0] if present else ""
 
 
@@ -134,8 +138,9 @@ def _workloads_without_placeholder() -> list[Entity]:
 
 
 def _show_search_box_and_filter_workloads(workloads: list[Entity]) -> list[Entity]:
-    """Return the workloads that match a search box, which is shown if they fill several pages."""
+    """Return the workloads that match a search box, which is shown if they are many."""
     if len(workloads) <= _PAGE_SIZE:
+        st.empty()  # keeps the place of the rows
         return workloads
     query = show_machine_search_box(_QUERY)
     words = normalise_for_comparison(query).split()
@@ -157,21 +162,21 @@ def _table_column_widths() -> dict[str, float]:
 
 
 def _show_current_page_of_workload_table(workloads: list[Entity]) -> None:
-    pages = [str(number + 1) for number in range(max(1, -(-len(workloads) // _PAGE_SIZE)))]
+    """Show one page. VMs that are added stand below its rows, until another page is chosen."""
+    added = {selection.resolve(state.design(), place) for place in st.session_state[_ADDED]}
+    groups = group_by_key((Place("workload", (each.name,)) in added, each) for each in workloads)
+    paged = groups.get(False, [])
+    # The last page takes the remainder, so that none has only a row or two.
+    pages = [str(number + 1) for number in range(max(1, len(paged) // _PAGE_SIZE))]
     restore_selection_or_select_first(_PAGE, pages)
     start = (int(st.session_state[_PAGE]) - 1) * _PAGE_SIZE
+    end = None if st.session_state[_PAGE] == pages[-1] else start + _PAGE_SIZE
     widths = _table_column_widths()
     head = st.container(key="machine-head").columns([*widths.values(), 3], gap="xsmall")
     for name, cell in zip(widths, head, strict=False):
         cell.markdown(in_small_letters(f"**{ui_text(f'screens.column.{name}')}**"))
-    for workload in workloads[start : start + _PAGE_SIZE]:
-        with messages_below():
-            _show_workload_row(workload)
-        if role_edits.servers_may_share_load(workload):
-            _show_load_sharing_question(workload)
-        if workload.answers.get("sql_edition") == "developer":
-            label = ui_text("screens.step.environment", name=escaped(workload.name))
-            show_question_field(Place("workload", (workload.name,)), "environment", label)
+    for workload in (*paged[start:end], *groups.get(True, ())):
+        _show_row_with_its_questions(workload)
     with st.container(horizontal=True, vertical_alignment="center"):
         st.markdown(
             in_small_letters(
@@ -188,13 +193,27 @@ def _show_current_page_of_workload_table(workloads: list[Entity]) -> None:
                 pages,
                 format_func=labels.__getitem__,
                 key=_PAGE,
+                on_change=st.session_state[_ADDED].clear,
                 label_visibility="collapsed",
                 width=180,
             )
 
 
-def _show_workload_row(workload: Entity) -> None:
-    place, product = Place("workload", (workload.name,)), str(workload.answers.get("product"))
+def _show_row_with_its_questions(workload: Entity) -> None:
+    place = selection.identified(Place("workload", (workload.name,)))
+    # In a container of its own, so that a further question does not move the rows below.
+    with st.container(key=f"machine-row\n{selection.widget_key(place)}", gap="xsmall"):
+        with messages_below():
+            _show_workload_row(place, workload)
+        if role_edits.servers_may_share_load(workload):
+            _show_load_sharing_question(place, workload)
+        if workload.answers.get("sql_edition") == "developer":
+            label = ui_text("screens.step.environment", name=escaped(workload.name))
+            show_question_field(place, "environment", label)
+
+
+def _show_workload_row(place: Place, workload: Entity) -> None:
+    product = str(workload.answers.get("product"))
     widths = _table_column_widths()
     *cells, last = st.columns([*widths.values(), 3], gap="xsmall", vertical_alignment="center")
     for question, cell in zip(widths, cells, strict=True):
@@ -214,15 +233,15 @@ def _show_workload_row(workload: Entity) -> None:
     with last.container(
         horizontal=True, horizontal_alignment="right", vertical_alignment="center", gap="xsmall"
     ):
-        if typical := size_questions_still_at_preset(workload):
+        if size_questions_still_at_preset(workload):
             # Typing the same figure again is no edit, so a size that is right needs a button.
             st.button(
                 f":gray-badge[{ui_text('screens.step.typical')}]",
-                key=f"{place.widget_key}\nconfirm-sizes",
+                key=f"{selection.widget_key(place)}\nconfirm-sizes",
                 help=ui_text("screens.step.typical.confirm"),
                 type="tertiary",
-                on_click=selection.commit_answer_edits,
-                args=(place, {question: workload.answers[question] for question in typical}),
+                on_click=_confirm_typical_sizes,
+                args=(place,),
             )
         show_remove_button(place, CELL.scope)
 
@@ -236,7 +255,7 @@ def _show_workload_site_selector(place: Place, workload: Entity) -> None:
         names,
         question_widget_key(place, by_id("workload")["site"], CELL.scope),
         given,
-        lambda site: selection.commit_answer_edits(place, {"site": site}),
+        partial(_commit_site_selection, place),
         index=0 if given else None,
         placeholder=ui_text("screens.please-choose"),
         label_visibility="collapsed",
@@ -262,12 +281,11 @@ def _show_workload_product_selector(place: Place, workload: Entity) -> None:
     )
 
 
-def _show_load_sharing_question(workload: Entity) -> None:
-    place = Place("workload", (workload.name,))
+def _show_load_sharing_question(place: Place, workload: Entity) -> None:
     choices = role_edits.load_sharing_choices(workload)
     labels = {word: ui_text(f"screens.shared-load.{word}") for word in choices}
     key, given = (
-        f"{place.widget_key}\nshared-load\n{current_language()}",
+        f"{selection.widget_key(place)}\nshared-load\n{current_language()}",
         role_edits.current_load_sharing_choice(workload),
     )
     set_widget_value(key, given if given in labels else None)
@@ -305,12 +323,21 @@ def _imported_size_or_count_text(workload: Entity, question: str) -> str:
 
 def _add_workload_for_product(product: str) -> None:
     st.session_state[_QUERY] = ""
-    st.session_state[_PAGE] = str(len(_workloads_without_placeholder()) // _PAGE_SIZE + 1)
     state.commit_edited_design(
         role_edits.with_new_workload_for_product(
             state.design(), product, current_language(), _chosen_site_for_new_vms()
         )
     )
+    added = selection.identified(Place("workload", (state.design().workloads[-1].name,)))
+    st.session_state[_ADDED].append(added)
+
+
+def _confirm_typical_sizes(place: Place) -> None:
+    """Callback: confirm the sizes that are presets now; one may have been typed just before."""
+    if present := selection.resolve(state.design(), place):
+        workload = state.design().workload(*present.names)
+        typical = size_questions_still_at_preset(workload)
+        selection.commit_answer_edits(present, {key: workload.answers[key] for key in typical})
 
 
 def _add_workload_for_selected_product(key: str) -> None:
@@ -319,15 +346,18 @@ def _add_workload_for_selected_product(key: str) -> None:
         _add_workload_for_product(product)
 
 
+def _commit_site_selection(place: Place, name: str) -> None:
+    if site := selection.resolve(state.design(), Place("site", (name,))):
+        selection.commit_answer_edits(place, {"site": site.names[0]})
+
+
 def _commit_product_selection(place: Place, key: str) -> None:
     design, product = state.design(), st.session_state[key]
     if product and (present := selection.resolve(design, place)):
-        design, name = role_edits.with_workload_product_changed(
+        design, _ = role_edits.with_workload_product_changed(
             design, present.names[0], product, current_language()
         )
         state.commit_edited_design(design)
-        if present.names != (name,):
-            selection.record_rename_and_select(present, Place("workload", (name,)))
 
 
 def _commit_load_sharing_answer(place: Place, key: str) -> None:

@@ -88,7 +88,7 @@ def _show_shared_disk_picker(place: Place) -> None:
         st.multiselect,
         ui_text("screens.deciding.disks", name=place_title(place)),
         labels,
-        f"{place.widget_key}\nshared-disks\n{current_language()}",
+        f"{selection.widget_key(place)}\nshared-disks\n{current_language()}",
         [key for key in SHARED_DISKS if answers.get(key) == "yes"],
         partial(_commit_shared_disk_selection, place),
         placeholder=ui_text("screens.storage.propose"),

@@ -15,7 +15,7 @@ from facts.scalars import validated_name
 from knowledge.search.changes import with_edited_answers
 from screens.common.summary_text import short_escaped_name_list
 from screens.questionnaire.typed_answers import answer_as_field_text, show_answer_field
-from screens.session import state
+from screens.session import identities, state
 from screens.session.design_edits import is_placeholder_workload, name_numbered_if_taken
 from screens.session.tier_edits import (
     machine_count,
@@ -41,16 +41,20 @@ def show_tiers_step() -> None:
     design = _current_design_with_tiers()
     if not state.design().tiers:
         st.info(ui_text("screens.tier.not-applied"))
-    for start in range(0, len(design.tiers), _CARDS_PER_ROW):
-        for position, column in zip(
-            range(start, len(design.tiers)), st.columns(_CARDS_PER_ROW), strict=False
-        ):
+    else:
+        st.empty()  # keeps the place: the browser rebuilds every widget that moves
+    cards = list(_tiers_by_identity(design))
+    for start in range(0, len(cards), _CARDS_PER_ROW):
+        for identity, column in zip(cards[start:], st.columns(_CARDS_PER_ROW), strict=False):
             with column.container(border=True, gap="xsmall", height="stretch"):
-                _show_tier_card(design, position)
+                _show_tier_card(design, identity)
     if any(map(tiers.unconfirmed, design.tiers)):
         st.markdown(in_small_letters(ui_text("screens.tier.presets")))
-    backups.show_backup_questions_if_restore_required(design)
-    tier_picker.show_tier_picker(design, _add_copy_of_last_tier)
+    else:
+        st.empty()
+    with st.container():
+        backups.show_backup_questions_if_restore_required(design)
+    tier_picker.show_tier_picker(design, cards, _move_selected_machines, _add_copy_of_last_tier)
     if others := tiers.workloads_in_tier(design, None):
         st.markdown(
             in_small_letters(
@@ -62,20 +66,21 @@ def show_tiers_step() -> None:
         )
 
 
-def show_tier_rpo_and_rto_fields(position: int, group: str) -> None:
+def show_tier_rpo_and_rto_fields(identity: str, group: str) -> None:
     """Show a tier's RPO and RTO of one group: ``tolerated``, ``disaster`` or ``restore``."""
-    if group == "disaster" and not _show_tier_checkbox(position, tiers.SURVIVE_SITE):
+    if group == "disaster" and not _show_tier_checkbox(identity, tiers.SURVIVE_SITE):
         return
     with messages_below():
         cells = st.columns(2, gap="xsmall", vertical_alignment="bottom")
         for part, cell in zip(("loss", "outage"), cells, strict=True):
             with cell:
-                _show_tier_duration_field(position, f"{group}.{part}")
+                _show_tier_duration_field(identity, f"{group}.{part}")
 
 
-def _show_tier_duration_field(position: int, question_id: str) -> None:
+def _show_tier_duration_field(identity: str, question_id: str) -> None:
     """Show a target. A preset is only the placeholder, so that entering its value is an answer."""
-    tier, question = _current_design_with_tiers().tiers[position], by_id("workload")[question_id]
+    tier = _tiers_by_identity(_current_design_with_tiers())[identity]
+    question = by_id("workload")[question_id]
     target = tier.answers.get(question.id, NO_LIMIT)
     is_preset = tier.is_assumed(question.id)
     label = ui_text(f"screens.tier.{question.id}")
@@ -83,13 +88,13 @@ def _show_tier_duration_field(position: int, question_id: str) -> None:
     def save(entered: Value | None) -> Problem | None:
         if entered is None:
             return Problem("no-target")
-        _commit_tier_answer(position, question.id, entered)
+        _commit_tier_answer(identity, question.id, entered)
         return None
 
     show_answer_field(
         question,
         f"{label} :gray-badge[{ui_text('screens.tier.assumed')}]" if is_preset else label,
-        _tier_widget_key(position, question.id),
+        _tier_widget_key(identity, question.id),
         None if is_preset else target,
         save,
         offers_unknown=False,
@@ -98,10 +103,10 @@ def _show_tier_duration_field(position: int, question_id: str) -> None:
     )
 
 
-def _show_tier_checkbox(position: int, question: str) -> bool:
+def _show_tier_checkbox(identity: str, question: str) -> bool:
     """Show a tier's checkbox for one question, and return whether it is ticked."""
-    key = _tier_widget_key(position, question)
-    answers = _current_design_with_tiers().tiers[position].answers
+    key = _tier_widget_key(identity, question)
+    answers = _tiers_by_identity(_current_design_with_tiers())[identity].answers
     if question == tiers.SURVIVE_CORRUPTION:
         st.session_state[key] = tiers.may_require_restore(answers)
     else:
@@ -110,7 +115,7 @@ def _show_tier_checkbox(position: int, question: str) -> bool:
         ui_text(_CHECKBOXES[question]),
         key=key,
         on_change=lambda: _commit_tier_answer(
-            position, question, "yes" if st.session_state[key] else "no"
+            identity, question, "yes" if st.session_state[key] else "no"
         ),
         wrap=True,
     )
@@ -129,32 +134,42 @@ def _current_design_with_tiers() -> Design:
     )
 
 
-def _tier_widget_key(position: int, question: str) -> str:
-    return f"{_tier_key_prefix(position)}{question}\n{current_language()}"
+def _tiers_by_identity(design: Design) -> dict[str, Entity]:
+    """Return the tiers. A default tier that is not stored yet is known by its position."""
+    stored = identities.of(state.design())
+    return {
+        stored.get(("tier", tier.name), str(position)): tier
+        for position, tier in enumerate(design.tiers)
+    }
 
 
-def _tier_key_prefix(position: int) -> str:
-    return f"tier\n{position}\n"
+def _tier_widget_key(identity: str, question: str) -> str:
+    return f"{_tier_key_prefix(identity)}{question}\n{current_language()}"
 
 
-def _show_tier_card(design: Design, position: int) -> None:
-    tier = design.tiers[position]
+def _tier_key_prefix(identity: str) -> str:
+    return f"tier\n{identity}\n"
+
+
+def _show_tier_card(design: Design, identity: str) -> None:
+    tier = _tiers_by_identity(design)[identity]
     show_entry_field(
         ui_text("screens.tier.label"),
-        _tier_widget_key(position, "name"),
+        _tier_widget_key(identity, "name"),
         tier.name,
-        partial(_rename_tier, position),
+        partial(_rename_tier, identity),
         label_visibility="collapsed",
     )
     st.markdown(in_small_letters(f"**{ui_text('overview.figure.host')}**"))
-    show_tier_rpo_and_rto_fields(position, "tolerated")
-    show_tier_rpo_and_rto_fields(position, "disaster")
+    show_tier_rpo_and_rto_fields(identity, "tolerated")
+    with st.container(gap="xsmall"):  # so that its checkbox does not move what follows
+        show_tier_rpo_and_rto_fields(identity, "disaster")
     working = [site for site in design.sites if site.answers.get("role") != "dr"]
     if len(working) > 1 or tiers.SURVIVE_ISOLATION in tier.answers:
-        _show_tier_checkbox(position, tiers.SURVIVE_ISOLATION)
-    if _show_tier_checkbox(position, tiers.SURVIVE_CORRUPTION):
-        show_tier_rpo_and_rto_fields(position, "restore")
-        _show_tier_duration_field(position, "restore.back_to")
+        _show_tier_checkbox(identity, tiers.SURVIVE_ISOLATION)
+    if _show_tier_checkbox(identity, tiers.SURVIVE_CORRUPTION):
+        show_tier_rpo_and_rto_fields(identity, "restore")
+        _show_tier_duration_field(identity, "restore.back_to")
     members = tiers.workloads_in_tier(design, tier)
     names = [
         name for member in members for name in [vm.name for vm in member.machines] or [member.name]
@@ -177,23 +192,24 @@ def _show_tier_card(design: Design, position: int) -> None:
     if members and tiers.unconfirmed(tier):
         st.button(
             ui_text("screens.tier.confirm"),
-            key=f"tier-confirm-{position}",
+            key=f"tier-confirm-{identity}",
             on_click=_confirm_assumed_tier_objectives,
-            args=(position,),
+            args=(identity,),
         )
     if not members and len(design.tiers) > _CARDS_PER_ROW:
         st.button(
             ui_text("screens.remove"),
-            key=f"tier-remove-{position}",
+            key=f"tier-remove-{identity}",
             type="tertiary",
             on_click=_remove_tier,
-            args=(tier,),
+            args=(identity,),
         )
 
 
-def _commit_tier_answer(position: int, question: str, value: Value) -> None:
+def _commit_tier_answer(identity: str, question: str, value: Value) -> None:
     design = _current_design_with_tiers()
-    tier = design.tiers[position]
+    if (tier := _tiers_by_identity(design).get(identity)) is None:
+        return
     changed = with_edited_answers(tier, {question: value})
     state.commit_edited_design(tiers.replace_tier_definition(design, tier, changed))
     if question == tiers.SURVIVE_SITE:
@@ -202,17 +218,20 @@ def _commit_tier_answer(position: int, question: str, value: Value) -> None:
         )
 
 
-def _confirm_assumed_tier_objectives(position: int) -> None:
-    if refused_entries.exist(_tier_key_prefix(position)):
+def _confirm_assumed_tier_objectives(identity: str) -> None:
+    if refused_entries.exist(_tier_key_prefix(identity)):
         return  # the preset would be confirmed in place of what was typed
     design = _current_design_with_tiers()
-    state.commit_edited_design(tiers.with_presets_confirmed(design, [design.tiers[position]]))
+    if tier := _tiers_by_identity(design).get(identity):
+        state.commit_edited_design(tiers.with_presets_confirmed(design, [tier]))
 
 
-def _rename_tier(position: int, text: str) -> Problem | None:
+def _rename_tier(identity: str, text: str) -> Problem | None:
     # Unlike other edits of a tier, a new name gives no workload the limits of a tier.
     design = with_default_tiers_if_none(state.design(), current_language())
-    tier, name = design.tiers[position], validated_name(text.strip())
+    tier, name = _tiers_by_identity(design).get(identity), validated_name(text.strip())
+    if tier is None:
+        return None
     if (other := design.tier(name)) and other != tier:
         return Problem("duplicate-name", expected=other.name, found=name)
     state.commit_edited_design(
@@ -230,9 +249,17 @@ def _add_copy_of_last_tier() -> None:
     state.commit_edited_design(replace(design, tiers=(*design.tiers, added)))
 
 
-def _remove_tier(tier: Entity) -> None:
-    refused_entries.discard("tier\n")  # the cards after it move up
+def _move_selected_machines(identity: str) -> None:
+    """Callback: start from the present design, since a target may have been typed just before."""
     design = _current_design_with_tiers()
+    if tier := _tiers_by_identity(design).get(identity):
+        tier_picker.move_selected_machines_to_tier(design, tier)
+
+
+def _remove_tier(identity: str) -> None:
+    refused_entries.discard(_tier_key_prefix(identity))
+    design = _current_design_with_tiers()
+    tier = _tiers_by_identity(design).get(identity)
     state.commit_edited_design(
         replace(design, tiers=tuple(other for other in design.tiers if other != tier))
     )

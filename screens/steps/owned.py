@@ -36,7 +36,7 @@ def show_ownership_picker(site: Place) -> None:
         st.pills,
         ui_text("screens.owned.how"),
         labels | {NOTHING_ELSE: ui_text(f"screens.owned.{NOTHING_ELSE}")},
-        f"{site.widget_key}\nmain\nowned\n{current_language()}",
+        f"{selection.widget_key(site)}\nmain\nowned\n{current_language()}",
         selected,
         partial(_commit_ownership_selection, possessions),
         selection_mode="multi",

@@ -38,8 +38,16 @@ class SelectedMachines(NamedTuple):
     vm_count: int
 
 
-def show_tier_picker(design: Design, add_tier: Callable[[], None]) -> None:
-    """Show the search, a button for each tier, one that adds a tier, and what would move."""
+def show_tier_picker(
+    design: Design,
+    identities: Sequence[str],
+    move: Callable[[str], None],
+    add_tier: Callable[[], None],
+) -> None:
+    """Show the search, a button for each tier, one that adds a tier, and what would move.
+
+    ``move`` gets the one of the tiers' ``identities`` whose button is clicked.
+    """
     options = _picker_options_by_label(design)
     labels = [label for label in st.session_state.get(_SELECTED, ()) if label in options]
     st.session_state[_SELECTED] = labels
@@ -58,12 +66,12 @@ def show_tier_picker(design: Design, add_tier: Callable[[], None]) -> None:
             on_change=_select_options_that_contain_text,
             args=(design,),
         )
-        for position, tier in enumerate(design.tiers):
+        for identity, tier in zip(identities, design.tiers, strict=True):
             st.button(
                 ui_text("screens.tier.move", tier=escaped(tier.name)),
-                key=f"tier-move-{position}",
-                on_click=_move_selected_machines_to_tier,
-                args=(design, tier),
+                key=f"tier-move-{identity}",
+                on_click=move,
+                args=(identity,),
             )
         label = ui_text("screens.tier.add")
         st.button(label, key="tier-add", icon=":material/add:", type="tertiary", on_click=add_tier)
@@ -187,7 +195,8 @@ def _selected_machines_per_workload(
     return parts
 
 
-def _move_selected_machines_to_tier(design: Design, tier: Entity) -> None:
+def move_selected_machines_to_tier(design: Design, tier: Entity) -> None:
+    """Move the machines that are selected in the picker."""
     options = _picker_options_by_label(design)
     selected = [options[label] for label in st.session_state[_SELECTED] if label in options]
     if not selected:  # a disabled button would miss the click that ends the typing of a name

@@ -48,7 +48,7 @@ def show_vsphere_hosts_card(place: Place) -> None:
                 REUSE: ui_text("screens.vsphere-hosts.reuse"),
                 REPLACE: ui_text(f"screens.vsphere-hosts.{other}"),
             },
-            f"{place.widget_key}\nmain\n{REUSED}\n{current_language()}",
+            f"{selection.widget_key(place)}\nmain\n{REUSED}\n{current_language()}",
             REUSE if reuses_vsphere_hosts(site) else REPLACE,
             partial(_commit_choice, place),
             horizontal=True,

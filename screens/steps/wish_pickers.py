@@ -69,7 +69,7 @@ def show_system_picker(site: Place, wish: Wish, label: str, **options: Any) -> t
         st.multiselect,
         label,
         {workload.name: spell_out_invisible_characters(workload.name) for workload in workloads},
-        f"{site.widget_key}\n{wish.name}\n{current_language()}",
+        f"{selection.widget_key(site)}\n{wish.name}\n{current_language()}",
         stated,
         partial(_commit_selection, wish, stated),
         **options,

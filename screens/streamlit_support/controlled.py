@@ -14,7 +14,9 @@ _NOT_ON_SCREEN = object()
 
 def set_widget_value(key: str, value: object) -> None:
     """Set a widget to a value. If it has that value, what is being typed into it stays."""
-    if st.session_state.get(key, _NOT_ON_SCREEN) != value or finish_callbacks.was_interrupted():
+    shown = st.session_state.get(key, _NOT_ON_SCREEN)
+    if shown != value or finish_callbacks.may_be_undelivered(key):
+        finish_callbacks.record_value_set(key)
         st.session_state[key] = value
 
 

@@ -47,13 +47,15 @@ def show_entry_field(
     """
     name, screen = name or label, refused_entries.screen_being_drawn()
     language = current_language()
-    shown = shown_name(stored)
+    shown = saved = shown_name(stored)
 
     def take(text: str) -> None:
+        nonlocal saved  # a second entry can arrive before the field is drawn again
         try:
-            problem = None if text == shown else save(text)
+            problem = None if text == saved else save(text)
         except ScalarProblem as wrong:
             problem = Problem(wrong.code, 1, 1, wrong.expected, text, nearest=wrong.nearest)
+        saved = saved if problem else text
         entry = RefusedEntry(name, text, problem, screen, stored, language) if problem else None
         refused_entries.set_entry(key, entry)
 
@@ -77,6 +79,8 @@ def show_entry_field(
         (widget or st.text_input)(label, **options)
     if problem:
         _show_or_collect(problem_message(name, reword(problem)))
+    elif _collected.get() is None:
+        st.empty()  # keeps the place of the message
 
 
 def _show_field_with_menu(

@@ -7,8 +7,8 @@ slow, such as renaming a site of a large design. `runner.fastReruns` is off, so 
 shows when the patch stops working or being needed.
 
 An interrupted run may also have set a field without the browser receiving it. The field is then
-empty, and the next click reports it as cleared. So the following run sets every field again
-(``was_interrupted``).
+empty, and the next click reports it as cleared. So the following run sets that field again
+(``may_be_undelivered``). It sets no other, which would overwrite an entry that is on its way.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from typing import Any
 
 import streamlit as st
 
-_RUNNING, _INTERRUPTED = "run-under-way", "run-broken-off"
+_UNDELIVERED = "fields-set-by-unfinished-runs"
 
 
 def install_uninterruptible_callbacks_patch() -> None:
@@ -53,17 +53,16 @@ def _patch_script_runner() -> None:
     runner._maybe_handle_execution_control_request = interrupt_outside_callbacks
 
 
-def record_run_start() -> None:
-    """Record the start of a run."""
-    st.session_state[_INTERRUPTED] = bool(st.session_state.get(_RUNNING))
-    st.session_state[_RUNNING] = True
+def record_value_set(key: str) -> None:
+    """Record that this run sets a field."""
+    st.session_state.setdefault(_UNDELIVERED, set()).add(key)
 
 
 def end() -> None:
     """Record that this run of the page script finished without interruption."""
-    st.session_state[_RUNNING] = False
+    st.session_state.pop(_UNDELIVERED, None)
 
 
-def was_interrupted() -> bool:
-    """Return whether the previous run was interrupted, so that the fields must be set again."""
-    return bool(st.session_state.get(_INTERRUPTED))
+def may_be_undelivered(key: str) -> bool:
+    """Return whether a field was set by a run that did not finish."""
+    return key in st.session_state.get(_UNDELIVERED, ())

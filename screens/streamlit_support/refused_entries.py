@@ -1,14 +1,14 @@
 """What the user has typed and the design does not hold.
 
-Such an entry outlives its field, which may be on another page of a table by now. Until it is
-corrected or discarded, no other screen opens (``open_tab``) and nothing is downloaded
-(``download``).
+Until such an entry is corrected or discarded, no other screen opens (``open_tab``) and nothing is
+downloaded (``download``). If its field is hidden, as on another page of a table, a refused entry
+holds nobody back. It is still listed, and returns with its field, until the user leaves the screen.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import streamlit as st
 
@@ -18,7 +18,7 @@ from knowledge.text.catalogue import LANGUAGES
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import ui_text
 
-_ENTRIES, _SCREEN = "refused-entries", "screen-being-drawn"
+_ENTRIES, _SCREEN, _DRAWN = "refused-entries", "screen-being-drawn", "entries-drawn"
 _MAX_LISTED = 3
 UNSAVED = Problem("unsaved")
 """The problem of a valid entry that waits for its Save button."""
@@ -39,6 +39,7 @@ class RefusedEntry:
     stored: str = ""
     language: str = ""
     forget: Callable[[], object] | None = None
+    is_hidden: bool = False
 
 
 def _entries() -> dict[str, RefusedEntry]:
@@ -62,13 +63,18 @@ def set_entry(key: str, entry: RefusedEntry | None) -> None:
     if entry is None:
         _entries().pop(_without_language(key), None)
     else:
-        _entries()[_without_language(key)] = entry
+        _entries()[_without_language(key)] = replace(entry, is_hidden=False)
+        st.session_state.setdefault(_DRAWN, set()).add(_without_language(key))
 
 
 def screen_to_draw(requested: str) -> str:
     """Return the requested screen, unless a refused entry keeps the user on another one."""
-    screens = [entry.screen for entry in _entries().values()]
+    screens = [entry.screen for entry in _entries().values() if not entry.is_hidden]
     st.session_state[_SCREEN] = screens[0] if screens and requested not in screens else requested
+    st.session_state[_DRAWN] = set()
+    for key, entry in list(_entries().items()):
+        if entry.is_hidden and entry.screen != screen_being_drawn():
+            del _entries()[key]
     return screen_being_drawn()
 
 
@@ -78,8 +84,8 @@ def screen_being_drawn() -> str:
 
 
 def exist(prefix: str = "") -> bool:
-    """Return whether an entry is refused, in any field or in one whose key has this prefix."""
-    return any(key.startswith(prefix) for key in _entries())
+    """Return whether an entry is refused, in any shown field or one with this key prefix."""
+    return any(key.startswith(prefix) and not entry.is_hidden for key, entry in _entries().items())
 
 
 def discard(prefix: str = "") -> None:
@@ -89,15 +95,13 @@ def discard(prefix: str = "") -> None:
             forget()
 
 
-def move(old_prefix: str, new_prefix: str) -> None:
-    """Let refused entries follow their fields, whose keys get another prefix."""
-    for key in [key for key in _entries() if key.startswith(old_prefix)]:
-        _entries()[new_prefix + key.removeprefix(old_prefix)] = _entries().pop(key)
-
-
 def show_notice_if_any() -> None:
-    """Say which entries keep the user on this screen, and offer to discard them."""
-    entries = list(_entries().values())
+    """Say which entries the design lacks, and offer to discard them. Call it after all fields."""
+    for key, entry in _entries().items():
+        if key not in st.session_state.get(_DRAWN, ()) and entry.problem != UNSAVED:
+            _entries()[key] = replace(entry, is_hidden=True)
+    entries = [entry for entry in _entries().values() if not entry.is_hidden]
+    entries = entries or list(_entries().values())
     if not entries:
         st.empty()
         return
@@ -112,6 +116,8 @@ def show_notice_if_any() -> None:
     if len(entries) > _MAX_LISTED:
         named.append("…")
     kind = "unsaved" if all(entry.problem == UNSAVED for entry in entries) else "refused"
+    if entries[0].is_hidden:
+        kind = "hidden"
     with st.container(key=f"entries-{kind}", horizontal=True, vertical_alignment="center"):
         st.markdown(f"**{ui_text(f'screens.entry.{kind}')}**  \n{' / '.join(named)}")
         st.button(ui_text("screens.entry.discard"), key="discard-entries", on_click=discard)

@@ -28,35 +28,6 @@ function selectDuration({ target }) {
   if (target.matches?.("[class*=st-key-with-menu] input")) target.select();
 }
 
-// The edit before may rebuild the field that the user has moved on to: a new name changes the keys
-// of its whole row. The field in its place then gets the focus, and the text typed so far.
-let current = null;
-
-const fieldsBeside = (area) => [...area.querySelectorAll(TEXT_FIELD)];
-const questionOf = (field) => keyClassOf(field)?.split("-").slice(-2).join("-");
-
-function noteCurrentField({ type, target }) {
-  const area = target.matches?.(TEXT_FIELD) && target.closest(".stMain, .stSidebar");
-  const typed = type === "input" ? target.value : null;
-  const position = area && fieldsBeside(area).indexOf(target);
-  current = area ? { field: target, area, position, question: questionOf(target), typed } : null;
-}
-
-function forgetCurrentField({ type, key }) {
-  if (type === "pointerdown") current = null;
-  else if (current && key === "Enter" && current.field.matches("input")) current.typed = null;
-}
-
-function continueInRebuiltField() {
-  if (!current || current.field.isConnected || document.activeElement !== document.body) return;
-  const { area, position, question, typed } = current;
-  const field = fieldsBeside(area)[position];
-  if (!field || questionOf(field) !== question) return;
-  field.focus();
-  field.select();
-  if (typed !== null) document.execCommand("insertText", false, typed); // React notices only this
-}
-
 // A download button makes its file of the design as it was when the button was drawn. So after
 // any input, a click is held back until the server has drawn the button again (download.py).
 const held = new Map();
@@ -97,17 +68,10 @@ function keepTypedText(component) {
     window.addEventListener(type, listener, { capture: true, signal: stop.signal });
   on("popstate", leaveFieldBeforeGoingBack);
   on("focusin", selectDuration);
-  on("focusin", noteCurrentField);
-  on("input", noteCurrentField);
-  on("pointerdown", forgetCurrentField);
-  on("keydown", forgetCurrentField);
   on("input", noteInput);
   on("paste", noteInput);
   on("click", (event) => holdDownload(event, component));
-  const observer = new MutationObserver(() => {
-    continueInRebuiltField();
-    releaseDownloads();
-  });
+  const observer = new MutationObserver(releaseDownloads);
   observer.observe(document.body, { subtree: true, childList: true });
   return () => {
     stop.abort();

@@ -28,6 +28,7 @@ from screens.common.summary_text import row_reason_markdown
 from screens.results.details.decision import show_decision_with_options
 from screens.results.html_parts import html_text
 from screens.session.design_edits import Place
+from screens.session.selection import widget_key
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
 from screens.why import ending, head, rule_cards
@@ -62,7 +63,7 @@ def _index_for_user_selected_cluster(index: Index, site: str) -> Index:
     ]
     if not names:
         return index
-    label, key = ui_text("screens.row.cluster"), f"cluster\n{site}"
+    label, key = ui_text("screens.row.cluster"), f"cluster\n{widget_key(Place('site', (site,)))}"
     name = st.selectbox(
         label, names, format_func=spell_out_invisible_characters, key=key, width=400
     )

@@ -25,6 +25,7 @@ from tests.support.browser.driver import (
     sidebar,
 )
 from tests.support.screens.screen_driver import example
+from tests.support.screens.widget_keys import key_of_place
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -40,7 +41,7 @@ class Hand:
         self.changed = 0
 
     def field(self, place: Place, question: str) -> Locator:
-        return self.widget("\n".join((place.widget_key, question, self.language)))
+        return self.widget("\n".join((key_of_place(place), question, self.language)))
 
     def widget(self, key: str) -> Locator:
         return sidebar(self.page).locator(f".{css_class_of_widget(key)}")
@@ -74,11 +75,11 @@ class Hand:
         self.done()
 
     def rename(self, place: Place, name: str) -> Place:
-        self.write(f"{place.widget_key}\nname", name)
-        return Place(place.entity, (name,))
+        self.write(f"{key_of_place(place)}\nname", name)
+        return place  # its keys stay as they are
 
     def unfold(self, place: Place, part: str) -> None:
-        self.widget(f"{place.widget_key}\n{part}").locator("summary").click()
+        self.widget(f"{key_of_place(place)}\n{part}").locator("summary").click()
         self.done()
         at_rest(self.page)  # what is in it moves while it unfolds
 
@@ -137,7 +138,7 @@ def test_a_small_design_takes_few_changes(open_page: OpenPage, language: str) ->
     hand.answer(stock, "survive.guest-system", "yes")
     hand.answer(stock, "survive.maintenance", "yes")
 
-    hand.press(f"{stock.widget_key}\ncopy")
+    hand.press(f"{key_of_place(stock)}\ncopy")
     printing = hand.rename(Place("workload", ("STOCK-02",)), "PRINT-01")
     hand.answer(printing, "product", "print-server")
 
@@ -212,7 +213,7 @@ def test_a_new_workload_can_be_named_at_once(open_page: OpenPage) -> None:
     hand = Hand(page, "en")
     hand.press("add-workload")
     added = hand.workload(2)
-    expect(hand.widget(f"{added.widget_key}\nname").get_by_role("textbox")).to_be_focused()
+    expect(hand.widget(f"{key_of_place(added)}\nname").get_by_role("textbox")).to_be_focused()
 
 
 @pytest.mark.slow
@@ -224,7 +225,7 @@ def test_a_group_closes_the_long_one_above_it_and_stays_in_sight(open_page: Open
         hand.unfold(place, long)
         hand.unfold(place, below)
         expect(sidebar(hand.page).locator("details[open]")).to_have_count(1)
-        title = hand.widget(f"{place.widget_key}\n{below}").locator("summary")
+        title = hand.widget(f"{key_of_place(place)}\n{below}").locator("summary")
         expect(title).to_be_in_viewport(timeout=5000)
     hand.answer(sql, "survive.host", "no")
     expect(sidebar(hand.page).locator("details[open]")).to_have_count(1)

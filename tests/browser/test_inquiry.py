@@ -30,6 +30,7 @@ from tests.support.browser.driver import (
     why,
     widget,
 )
+from tests.support.screens.widget_keys import key_of_place
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -125,9 +126,9 @@ def test_an_answer_behind_a_verdict_leads_to_its_question(open_page: OpenPage) -
     answers = page.locator('[class*="st-key-why-"] .stButton button').filter(visible=True)
     answers.filter(has_text="must survive a host failure").first.click()
     settle(page)
-    field = widget(page, f"{Place('workload', ('LOGISTICS',)).widget_key}\nsurvive.host\nen")
+    field = widget(page, f"{key_of_place(Place('workload', ('LOGISTICS',)))}\nsurvive.host\nen")
     expect(field).to_be_in_viewport()
-    assert focused_in(page, f"{Place('workload', ('LOGISTICS',)).widget_key}\nsurvive.host\nen")
+    assert focused_in(page, f"{key_of_place(Place('workload', ('LOGISTICS',)))}\nsurvive.host\nen")
 
 
 @pytest.mark.parametrize("theme", ["light", "dark"])

@@ -167,7 +167,7 @@ def test_comparing_methods_after_a_change_of_role_takes_at_most_7_clicks(open_pa
         user.press(key)
     role = user.field("workload", "Application server", "main", "product")
     user.choose(role, "Microsoft Exchange Server")
-    expect(user.field("workload", "Exchange Server", "main", "memory")).to_have_value("128")
+    expect(user.field("workload", "Application server", "main", "memory")).to_have_value("128")
     open_why(user)
     user.click(widget(user.page, "subjects").get_by_role("radio", name="Exchange Server"))
     assert user.clicks <= 7

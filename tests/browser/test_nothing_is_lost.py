@@ -127,8 +127,7 @@ def test_without_a_server_nothing_can_be_answered_and_what_is_typed_stays(
         expect(name).to_be_enabled(timeout=30_000)
         expect(name).to_have_value("Typed, not entered")
         takes_clicks(page)
-        name.press("Enter")
-        settle(page)
+        draft_with(page, "Typed, not entered")
         kept = design_of(page, "en").sites[0]
         assert (kept.name, kept.answers["host_count"]) == ("Typed, not entered", 4)
 

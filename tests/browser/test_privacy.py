@@ -90,7 +90,7 @@ def answer_in_words(of: Customer) -> None:
         field.press("Enter")
         settle(page)
     outage = by_id("workload")["tolerated.outage"].title["en"]
-    unfold(page, f"workload\n{of.mark}1\nsurvive")
+    unfold(page, "workload\nWorkload 1\nsurvive")
     box = sidebar(page).get_by_test_id("stTextInput").filter(has_text=outage).get_by_role("textbox")
     box.fill(f"{of.mark}duration")
     box.press("Enter")

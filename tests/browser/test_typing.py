@@ -165,8 +165,8 @@ def test_every_kind_of_field_keeps_its_text_however_it_is_left(open_page, tmp_pa
         while True:
             open_screen(user, screen)
             area = sidebar(page) if screen == "all answers" else page.get_by_test_id("stMain")
-            number, design = next(numbers), parse(file_of(page).encode()).design
-            known = entries_by_key_class(design, number)
+            number = next(numbers)
+            known = entries_by_key_class(parse(DESIGN).design, number)
             shown = area.locator(FIELDS).locator("visible=true")
             waiting = [
                 (position, key_class, entry)
@@ -208,13 +208,12 @@ def test_a_hurried_user_is_stopped_by_a_bad_entry_and_loses_no_good_one(open_pag
     page = user.page
     user.press("start-steps")
     user.press("add-role-sql-server")
-    # A new name rebuilds its row while the next field is being typed into.
     type_without_enter(widget(page, "workload\nSQL Server\nnamemain").locator("input"), "ERP")
     user.field("workload", "SQL Server", "main", "memory").click()
     page.keyboard.press("Control+a")
     page.keyboard.type("128 GB", delay=150)
     settle(page)
-    vms = user.field("workload", "ERP", "main", "instances")
+    vms = user.field("workload", "SQL Server", "main", "instances")
     for text, way in (("80", "Next"), ("2.5", "another tab"), ("1,5", "the browser's Back")):
         type_without_enter(vms, text)
         WAYS[way](user)

@@ -16,6 +16,7 @@ from knowledge.text.catalogue import phrase
 from screens.session.design_edits import Place, with_copies_of_workload, with_one_answer
 from tests.support.long_proofs import groups
 from tests.support.screens.screen_driver import asking, example, key, opened
+from tests.support.screens.widget_keys import key_of_place
 
 pytestmark = pytest.mark.sweep
 
@@ -71,5 +72,5 @@ def test_of_many_workloads_the_next_question_is_found_on_demand():
     assert not at.exception
     question = at.session_state["jumped-to"]
     assert question.topics
-    assert asking(at, key("en", question.question.id, question.place.widget_key))
+    assert asking(at, key("en", question.question.id, key_of_place(question.place)))
     assert at.button(key="next-open").label != phrase("screens.progress.seek", "en")

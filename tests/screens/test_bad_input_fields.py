@@ -48,6 +48,7 @@ from tests.support.screens.screen_driver import (
     look_at,
     opened,
 )
+from tests.support.screens.widget_keys import key_of_place
 
 DESIGN = with_new_site(example("fci-on-vhd-set-2019"), "en")
 PLACES = {
@@ -257,7 +258,7 @@ def test_the_page_takes_hostile_names_of_sites_and_workloads() -> None:
     at = opened("ja", DESIGN)
     for place, text in zip(site_and_workload_places(DESIGN), NAMES, strict=True):
         look_at(at, place)
-        answer(at, f"{place.widget_key}\nname", text)
+        answer(at, f"{key_of_place(place)}\nname", text)
     design = design_of(at)
     assert [entity.name for entity in (*design.sites, *design.workloads)] == list(NAMES)
     assert {workload.answers["site"] for workload in design.workloads} == {NAMES[0]}

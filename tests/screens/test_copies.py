@@ -15,6 +15,7 @@ from screens.questionnaire import duplicate_workload
 from screens.session.design_edits import Place, next_free_numbered_names, with_copies_of_workload
 from screens.streamlit_support.page_script import css_class_of_widget
 from tests.support.screens.screen_driver import design_of, example, opened
+from tests.support.screens.widget_keys import key_of_place
 
 SQL = Place("workload", ("SQL",))
 
@@ -64,23 +65,23 @@ def test_no_more_copies_are_made_than_a_file_may_hold() -> None:
 def test_a_dozen_is_one_step_and_the_page_goes_to_the_first(language: str) -> None:
     before = example("fci-on-vhd-set-2019")
     at = opened(language, before)
-    at.session_state[f"{SQL.widget_key}\ncopies"] = True
+    at.session_state[f"{key_of_place(SQL)}\ncopies"] = True
     at.run()
     (field,) = (field for field in at.text_input if field.key.endswith("how-many"))
     assert field.label == phrase("screens.copies.count", language)
     assert field.value == "12"
     field.set_value("3").run()
-    at.button(key=f"{SQL.widget_key}\nadd-copies").click().run()
+    at.button(key=f"{key_of_place(SQL)}\nadd-copies").click().run()
     assert not at.exception
     names = [workload.name for workload in design_of(at).workloads]
     assert names == ["SQL", "SQL 2", "SQL 3", "SQL 4", "PRINT"]
     assert at.text_input(key="workload\nSQL 2\nname").value == "SQL 2"
-    assert at.session_state["undo"][-1] == before
+    assert at.session_state["undo"][-1].design == before
 
 
 def test_another_one_comes_into_sight() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
-    at.button(key=f"{SQL.widget_key}\ncopy").click().run()
+    at.button(key=f"{key_of_place(SQL)}\ncopy").click().run()
     assert at.text_input(key="workload\nSQL 2\nname").value == "SQL 2"
 
 

@@ -16,6 +16,7 @@ from tests.support.screens.screen_driver import (
     opened,
     plain,
 )
+from tests.support.screens.widget_keys import key_of_place
 
 pytestmark = pytest.mark.sweep
 
@@ -34,7 +35,7 @@ def step_four(language="en"):
 
 
 def field(language="en"):
-    return key(language, "volume_gb", SITE.widget_key, "main")
+    return key(language, "volume_gb", key_of_place(SITE), "main")
 
 
 @pytest.mark.parametrize(
@@ -46,7 +47,9 @@ def test_the_field_has_todays_value_and_the_plan_stands_below_it(language, note)
     assert note in plain(markdown(at))
 
 
-@pytest.mark.parametrize("button", [f"planned\n{field()}", f"plans\n{SITE.widget_key}\nvolume_gb"])
+@pytest.mark.parametrize(
+    "button", [f"planned\n{field()}", f"plans\n{key_of_place(SITE)}\nvolume_gb"]
+)
 def test_a_plan_is_dropped_at_its_field_or_in_the_list(button):
     at = step_four()
     at.button(key=button).click().run()

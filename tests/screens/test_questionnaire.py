@@ -31,6 +31,7 @@ from tests.support.screens.screen_driver import (
     opened,
     plain,
 )
+from tests.support.screens.widget_keys import key_of_place
 
 
 @pytest.mark.sweep
@@ -97,7 +98,7 @@ def test_every_question_that_is_asked_is_shown_and_no_other(path: Path, language
     ):
         show(at, design, place)
         keys = keys_shown(at, language)
-        about = {name for name in keys if name.startswith(place.widget_key)}
+        about = {name for name in keys if name.startswith(key_of_place(place))}
         assert about, place
         assert {key.split("\n")[0] for key in keys - about} <= ENTITIES - {place.entity}
         shown |= keys
@@ -124,7 +125,7 @@ def keys_shown(at: AppTest, language: str) -> set[str]:
 def show(at: AppTest, design: Design, place: Place) -> None:
     """Show the form of a place with all of its parts open."""
     for part in GROUPS.get(place.entity, ("link",)):
-        at.session_state[f"{place.widget_key}\n{part}"] = True
+        at.session_state[f"{key_of_place(place)}\n{part}"] = True
     look_at(at, place)
 
 

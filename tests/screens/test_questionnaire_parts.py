@@ -27,6 +27,7 @@ from tests.support.screens.screen_driver import (
     plain,
 )
 from tests.support.screens.shown_page import shown_page
+from tests.support.screens.widget_keys import key_of_place
 
 SITE, SQL, PRINT = (
     Place("site", ("Main",)),
@@ -199,7 +200,7 @@ def test_what_is_not_asked_stands_at_the_end_with_its_reason(
 ) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"))
     assert question not in plain(markdown(at)), "closed, it is not worked out"
-    at.session_state[f"{SITE.widget_key}\nnot-asked"] = True
+    at.session_state[f"{key_of_place(SITE)}\nnot-asked"] = True
     at.run()
     [entry] = [element for element in plain(markdown(at)).split("\n- ") if question in element]
     assert reason in entry
@@ -211,7 +212,7 @@ def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() ->
     answers = resolve("site", design.sites[0].answers).values()
     count = sum(answer.status == NOT_ASKED for answer in answers)
     at = opened("en", design, unfold=True)
-    at.session_state[f"{SITE.widget_key}\nnot-asked"] = True
+    at.session_state[f"{key_of_place(SITE)}\nnot-asked"] = True
     at.run()
     before = [expander.label for expander in at.sidebar.expander]
     assert f"Not asked ({count})" in before
@@ -226,7 +227,7 @@ def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() ->
 @pytest.mark.sweep
 def test_a_part_stays_open_from_one_workload_to_the_next() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
-    at.session_state[f"{SQL.widget_key}\nsurvive"] = True
+    at.session_state[f"{key_of_place(SQL)}\nsurvive"] = True
     at.run()
     look_at(at, PRINT)
     assert asking(at, key("en", "survive.host", "workload", "PRINT")) is not None

@@ -115,7 +115,7 @@ def test_so_many_changes_can_be_undone_and_no_more(state: State) -> None:
 
 
 def test_an_opened_design_can_be_undone_and_a_restored_one_is_the_beginning(state: State) -> None:
-    session.restore_design_from_draft(example("two-workgroup-hosts-2022"), "kept")
+    session.restore_design_from_draft(example("two-workgroup-hosts-2022"), "kept", {})
     assert not session.can_undo()
     session.switch_to_design(example("fci-on-vhd-set-2019"))
     session.undo()
@@ -177,7 +177,7 @@ def test_another_design_leaves_the_place_of_what_was_answered(state: State) -> N
 
 
 def test_a_restored_draft_keeps_its_place_until_another_design_is_opened(state: State) -> None:
-    session.restore_design_from_draft(example("two-workgroup-hosts-2022"), "kept")
+    session.restore_design_from_draft(example("two-workgroup-hosts-2022"), "kept", {})
     assert session.draft_slot_name() == "kept"
     session.switch_to_design(example("fci-on-vhd-set-2019"))
     assert session.draft_slot_name() != "kept"

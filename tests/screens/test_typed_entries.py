@@ -110,9 +110,9 @@ def test_a_refused_entry_follows_a_new_name_and_goes_with_its_row():
     at = opened("en", parse(HEALTH_CHECK).design, "machines", answers=False)
     answer(at, key("en", "instances", "workload", "Apps", "main"), "80")
     answer(at, "workload\nApps\nnamemain", "ERP")
-    assert asking(at, key("en", "instances", "workload", "ERP", "main")).value == "80"
+    assert asking(at, key("en", "instances", "workload", "Apps", "main")).value == "80"
     assert "Count: ERP" in plain(at.error[0].value)
-    at.button(key="workload\nERP\nmain\nremove").click().run()
+    at.button(key="workload\nApps\nmain\nremove").click().run()
     assert at.button(key="step-next").click().run().container(key="step-body-locations")
 
 

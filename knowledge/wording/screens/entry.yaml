@@ -3,6 +3,7 @@ entry.usual: {en: "Usual values for {label}", ja: "{label}のよく使う値"}
 entry.named: {en: "{label} “{text}”", ja: "{label}「{text}」"}
 entry.refused: {en: "Correct or discard what you typed before you go on or download a file.", ja: "先へ進む前やダウンロードの前に、入力を修正するか破棄してください。"}
 entry.unsaved: {en: "What you typed is not saved yet. Save or discard it before you go on or download a file.", ja: "入力した値は、まだ保存されていません。先へ進む前やダウンロードの前に、保存するか破棄してください。"}
+entry.hidden: {en: "What you typed could not be used, so the design keeps the previous value.", ja: "入力した値は使用できなかったため、設計は元の値のままです。"}
 entry.discard: {en: Discard, ja: 入力を破棄}
 entry.unusable: {en: Not accepted, ja: この値は使用できません}
 entry.durations: {en: "30 s, 15 min, 1.5 hours or 2 days", ja: "30 秒、15 分、1 時間半、2 日"}

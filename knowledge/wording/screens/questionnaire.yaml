@@ -26,6 +26,7 @@ group.capacity: {en: Capacity and clusters, ja: 容量とクラスターの分�
 group.witness: {en: Witness and hosts in two locations, ja: クォーラム監視とホストの分散設置}
 group.backup: {en: Backup and off-site recovery, ja: バックアップとサイト外での復旧}
 group.existing: {en: Existing equipment and licences, ja: 既存の機器とライセンス}
+group.link: {en: Details of the connection, ja: 接続の詳細}
 group.system: {en: Product and VMs, ja: 製品と仮想マシン}
 group.survive: {en: "Failures to survive, RPO and RTO", ja: 備える障害と RPO、RTO}
 group.restore: {en: Restores and backup, ja: データの復元とバックアップ}

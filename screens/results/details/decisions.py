@@ -14,6 +14,7 @@ from screens.common.reasons import record_text_with_sources
 from screens.common.summary_text import first_lines_with_overflow_note
 from screens.results.details.decision import show_collapsed_decision, unfollowed_wish_badges
 from screens.session.design_edits import Place
+from screens.session.selection import widget_key
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
 from screens.streamlit_support.lazy_expander import show_lazy_expander
@@ -55,7 +56,7 @@ def show_source_conflicts(index: Index, place: Place) -> None:
     undecided = sum(not conflict.winner for conflict in conflicts)
     key = "screens.conflicts-undecided" if undecided else "screens.conflicts"
     label = ui_text(key, count=len(conflicts), undecided=undecided)
-    with show_lazy_expander(label, key=f"{place.widget_key}\nconflicts") as opened:
+    with show_lazy_expander(label, key=f"{widget_key(place)}\nconflicts") as opened:
         if opened.open:
             st.markdown(
                 "\n\n".join(_conflict_text(index.advice, conflict) for conflict in conflicts)

@@ -120,11 +120,12 @@ def _label(text: RowText, option: ChoiceText) -> str:
 
 def _show_new_remark_field(row: NumberedDecision) -> None:
     remarks: dict[str, str] = st.session_state.setdefault(_NEW_REMARK, {})
+    key = moving_on.row_key(row.id)
 
     def keep(typed: str) -> None:
         remarks[row.id] = normalize_remark_to_one_line(typed)
 
-    show_remark_entry(row.number, f"own-remark-{row.id}-new", remarks.get(row.id, ""), keep)
+    show_remark_entry(row.number, f"own-remark-{key}-new", remarks.get(row.id, ""), keep)
 
 
 def _present_row(row_id: str) -> NumberedDecision | None:

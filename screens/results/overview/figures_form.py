@@ -61,7 +61,8 @@ def _exists(point: Point) -> bool:
 
 
 def _key(point: Point) -> str:
-    return "\n".join(("figure", point.entity, *point.names, point.question, current_language()))
+    place = selection.widget_key(Place(point.entity, point.names))
+    return "\n".join(("figure", place, point.question, current_language()))
 
 
 def _label(point: Point) -> str:

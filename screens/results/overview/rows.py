@@ -17,6 +17,7 @@ from knowledge.text.polite import to_polite_japanese
 from screens.questionnaire.goto_question import open_row
 from screens.results.change_dialog import is_offer_dialog_open
 from screens.results.html_parts import html_text
+from screens.results.overview.moving_on import row_key
 from screens.session.open_tab import open_row_id
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters
 from screens.streamlit_support.language import ui_text
@@ -36,7 +37,7 @@ def show_row(
 ) -> ShownRow:
     """Show a row with its button."""
     is_open = open_row_id() == row_id
-    with st.container(key=f"decision-{row_id}", gap=None):
+    with st.container(key=f"decision-{row_key(row_id)}", gap=None):
         with st.container(key=f"head-{row_id}", gap=None):
             lines = st.html(head_html(head, number, cost, is_open=is_open))
             name = escaped(f"{number}. {head.subject}" if number else head.subject)

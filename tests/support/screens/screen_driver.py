@@ -26,6 +26,7 @@ from screens.session.design_edits import (
     with_missing_required_answers_filled,
 )
 from tests.support.paths import ROOT
+from tests.support.screens.widget_keys import key_of_place
 
 # Every AppTest looks through all installed packages for components: half a second each.
 manifest_scanner.scan_component_manifests = cache(manifest_scanner.scan_component_manifests)
@@ -108,7 +109,7 @@ def _unfold(at: AppTest, design: Design) -> None:
         *link_places_for_all_site_pairs(design),
     ):
         for part in GROUPS.get(place.entity, ("link", "title-block", "environment")):
-            at.session_state[f"{place.widget_key}\n{part}"] = True
+            at.session_state[f"{key_of_place(place)}\n{part}"] = True
 
 
 def show_tab(at: AppTest, name: str) -> None:
