@@ -38,6 +38,7 @@ from facts.inventory.selection import (
     with_machines_excluded,
     with_machines_included_again,
 )
+from facts.inventory.site_matching import with_hosts_at_design_sites
 from facts.inventory.to_design import exceeds_design_file_limits, to_design
 from facts.inventory.updating import (
     update_design_from_inventory,
@@ -150,7 +151,10 @@ def _create_or_update_design_from_inventory(
     inventory = _apply_exclusions_and_inclusions(inventory, language, options, lines)
     if inventory.machines or inventory.excluded:
         lines += _inventory_summary_lines(inventory, language, options)
-    if not any(machine.passes_power_filter(with_off) for machine in inventory.machines):
+    # the export of a recovery host has no VMs of its own, but can still update a design
+    has_hosts_to_update = options.existing and any(host.hyper_v for host in inventory.hosts)
+    has_machines = any(machine.passes_power_filter(with_off) for machine in inventory.machines)
+    if not (has_machines or has_hosts_to_update):
         raise _Refused(*(lines or [phrase("screens.inventory.nothing", language)]))
     if options.existing is None:
         lines += _tier_column_lines(inventory, options.tiers, language)
@@ -175,6 +179,7 @@ def _apply_exclusions_and_inclusions(
     """
     if options.existing:
         design, _ = options.existing
+        inventory = with_hosts_at_design_sites(inventory, design)
         inventory = with_design_machines_included_again(inventory, design)
         inventory = without_machines_left_out_of_design(inventory, design)
     for pattern in options.exclude:

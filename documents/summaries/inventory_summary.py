@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from facts.design import Design
 from facts.inventory.cells.guest_systems import is_windows_client
+from facts.inventory.changes import InventoryChange
 from facts.inventory.doubts import Doubt, find_inventory_doubts
 from facts.inventory.model import (
     FIRMWARE,
@@ -23,7 +24,7 @@ from facts.inventory.model import (
 )
 from facts.inventory.selection import all_excluded_machines
 from facts.inventory.to_design import has_cluster_of_unequal_hosts
-from facts.inventory.updating import InventoryChange, Update
+from facts.inventory.updating import Update
 from facts.inventory.workloads import Evidence, Hint, ProposedWorkload
 from facts.pairs import SHARES_LOAD, TO_CONFIRM
 from facts.problems import Problem
@@ -39,8 +40,15 @@ from knowledge.text.sentences import comma_list, join_phrases_for_table_cell
 MAX_NAMES = 5
 _MAX_VALUES = 3
 _MACHINE_CHANGES = ("added", "removed", "resized", "changed")
-_NEED_ATTENTION = ("elsewhere", "differs", "emptied", "untouched")
-_CHANGE_ORDER = (*_MACHINE_CHANGES, "followed", "dropped", *_NEED_ATTENTION)
+_REPLICA_CHANGES = ("replica-lost", "replica-changed", "replica-new")
+_NOT_COVERED = ("hosts-kept", "hosts-unlisted", "unlisted", "untouched")
+_NEED_ATTENTION = ("elsewhere", "differs", "overridden", "emptied", *_NOT_COVERED)
+_CHANGE_ORDER = (
+    *_REPLICA_CHANGES,
+    *_MACHINE_CHANGES,
+    *("split", "new-site", "followed", "dropped"),
+    *_NEED_ATTENTION,
+)
 
 
 def file_problem_line(problem: Problem, language: str) -> str:
@@ -330,13 +338,23 @@ def unconfirmed_pair_lines(design: Design, language: str) -> Iterator[str]:
 def update_counts_line(update: Update, language: str) -> str:
     """Return a line that counts the machines an update adds, removes, resizes or changes."""
     counts = Counter(change.kind for change in update.changes)
+    changed = {change.name for change in update.changes if change.kind == "changed"}
+    counts["changed"] += sum(
+        change.kind in _REPLICA_CHANGES and change.name not in changed for change in update.changes
+    )
     return phrase(
         "inventory.updated", language, **{kind: f"{counts[kind]:,}" for kind in _MACHINE_CHANGES}
     )
 
 
 def update_warnings(update: Update, language: str) -> Iterator[str]:
-    """Yield a warning if an update removes most machines, and one if it changes a signed design."""
+    """Yield the warnings on lost replicas, guessed sites, mass removals and a signed design."""
+    if lost := [change.name for change in update.changes if change.kind == "replica-lost"]:
+        names = _count_and_names_placeholders(lost, MAX_NAMES)
+        yield phrase("inventory.replicas-lost", language, **names)
+    if guessed := [f"{place} → {site}" for place, site in update.guessed_sites.items()]:
+        names = _count_and_names_placeholders(guessed, MAX_NAMES)
+        yield phrase("inventory.sites-guessed", language, names=names["names"])
     if sum(change.kind == "removed" for change in update.changes) > update.matched:
         yield phrase("inventory.mostly-removed", language)
     if update.design.signed and any(

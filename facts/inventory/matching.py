@@ -1,4 +1,4 @@
-"""Finds where the machines and sites of a newer inventory belong in an existing design."""
+"""Finds where the machines of a newer inventory belong in an existing design."""
 
 from __future__ import annotations
 
@@ -12,13 +12,12 @@ from facts.design import Design, Entity, same_name
 from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.lookalikes import name_without_series_number
 from facts.inventory.model import ListedMachine
-from facts.inventory.to_design import design_site_by_listed_site
 from facts.inventory.workloads import OTHER, mandatory_grouping_key
 from facts.question_bank import UNKNOWN, Value
 from facts.sections.machines import Machine
 
 _Traits = tuple[object, ...]
-_Slot = tuple[int, int]
+Slot = tuple[int, int]
 """Positions of a workload in the design and of a machine in that workload."""
 
 
@@ -28,25 +27,28 @@ def site_name_of_workload(workload: Entity) -> str:
 
 
 def match_listed_machines_to_design(
-    workloads: Sequence[Entity], listed: Sequence[ListedMachine]
-) -> tuple[dict[_Slot, ListedMachine], list[ListedMachine]]:
+    workloads: Sequence[Entity],
+    listed: Sequence[ListedMachine],
+    sites: Mapping[str, str] | None = None,
+) -> tuple[dict[Slot, ListedMachine], list[ListedMachine]]:
     """Return the listed machine for each matched machine of the design, and the new machines.
 
     Machines are matched by name. Those with the same name are first told apart by site, cluster and
-    size.
+    size. ``sites`` has the design's site for each site of the inventory, if that is known yet.
     """
+    sites = sites or {}
     known = {
         (index, place): _matching_keys_strictest_first(machine, site_name_of_workload(workload))
         for index, workload in enumerate(workloads)
         for place, machine in enumerate(workload.machines)
     }
     waiting = {
-        index: _matching_keys_strictest_first(machine.as_design_machine, machine.site)
-        for index, machine in enumerate(listed)
+        index: _matching_keys_strictest_first(vm.as_design_machine, sites.get(vm.site, vm.site))
+        for index, vm in enumerate(listed)
     }
     matches = {}
     for level in range(len(next(iter(known.values()), ()))):
-        slots: defaultdict[object, deque[_Slot]] = defaultdict(deque)
+        slots: defaultdict[object, deque[Slot]] = defaultdict(deque)
         for slot, keys in known.items():
             slots[keys[level]].append(slot)
         for index, keys in [*waiting.items()]:
@@ -61,29 +63,6 @@ def _matching_keys_strictest_first(machine: Machine, site: str) -> tuple[object,
     machine = replace(machine, pair="") if machine.pair else machine  # no list states it
     name, site, cluster = same_name(machine.name), same_name(site), machine.cluster
     return (site, machine), (name, site, cluster), (name, site), machine, (name, cluster), name
-
-
-def design_site_by_inventory_site(
-    design: Design,
-    matches: Mapping[_Slot, ListedMachine],
-    listed: Sequence[ListedMachine],
-    language: str,
-) -> dict[str, str]:
-    """Return the design's site for each site of the inventory.
-
-    A site that was renamed is recognised by its machines.
-    """
-    votes: defaultdict[str, Counter[str]] = defaultdict(Counter)
-    for (owner, _), machine in matches.items():
-        votes[machine.site][site_name_of_workload(design.workloads[owner])] += 1
-    names = design_site_by_listed_site([machine.site for machine in listed], design, language)
-    existing = {same_name(site.name) for site in design.sites}
-    claimed = {same_name(site) for site in names} & existing
-    for site, counts in votes.items():
-        commonest = counts.most_common(1)[0][0]
-        if same_name(site) not in existing and same_name(commonest) not in claimed:
-            names[site] = commonest
-    return names
 
 
 class _Targets(NamedTuple):
@@ -103,7 +82,7 @@ class _UsualTargets:
     """Finds the targets that most machines like a new one have."""
 
     def __init__(
-        self, design: Design, sites: Mapping[str, str], matches: Mapping[_Slot, ListedMachine]
+        self, design: Design, sites: Mapping[str, str], matches: Mapping[Slot, ListedMachine]
     ) -> None:
         self._sites = sites
         self._ranks = {tier.name: rank for rank, tier in enumerate(design.tiers)}
@@ -152,7 +131,7 @@ def assign_new_machines_to_workloads(
     design: Design,
     added: Sequence[ListedMachine],
     sites: Mapping[str, str],
-    matches: Mapping[_Slot, ListedMachine],
+    matches: Mapping[Slot, ListedMachine],
 ) -> tuple[dict[int, list[ListedMachine]], list[ListedMachine]]:
     """Return the new machines by the index of the workload they join, and those that fit none.
 

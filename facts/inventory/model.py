@@ -213,9 +213,11 @@ class ListedMachine:
     on_hyper_v: bool = False
     """Whether ``host`` is a Hyper-V host of the inventory, which stays in operation."""
     unclustered: bool = False
-    replicating: bool = False
+    replication_mode: str = ""
+    """Its part in Hyper-V Replica in lower case, such as ``none``, ``primary`` or ``replica``."""
     replica_site: str | None = None
     """Where its replica is, if the inventory lists that."""
+    replica_host: str = ""
     replica_seconds: int | None = None
     guest_cluster: str = ""
     """What the nodes of a guest cluster have in common: the first disk that they share."""
@@ -231,6 +233,11 @@ class ListedMachine:
     def origin(self) -> Origin:
         """The table and the line that list the machine, and its position within that line."""
         return self.table, self.line, self.member
+
+    @property
+    def replicating(self) -> bool:
+        """Whether Hyper-V Replica sends the machine to another host."""
+        return self.replication_mode == "primary"
 
     @property
     def shared_disk_paths(self) -> tuple[str, ...]:
@@ -301,6 +308,10 @@ class ListedHost:
     storage: tuple[str, ...] = ()
     load: Measured | None = None
     virtual_processors: int | None = None
+    site_inferred: bool = False
+    """Whether ``site`` is inferred from the replication, and so depends on the other files."""
+    site_guessed: bool = False
+    """Whether an update has put the host at a site of the design that does not name it."""
 
     @property
     def busy_cores(self) -> float:

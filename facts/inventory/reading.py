@@ -87,7 +87,8 @@ def read(
             problems=(Problem("inventory-too-large", expected=limit, path=files[0][0]),)
         )
     builder = _InventoryBuilder(mapping or {})
-    for name, content in files:
+    # the first listing of a machine wins, and that must not depend on the order of the files
+    for name, content in sorted(files):
         shown, system = spell_out_invisible_characters(name), language or system_language()
         for table in read_tables_and_problems(shown, content, encoding=encoding, language=system):
             builder.add_table_or_problem(table)

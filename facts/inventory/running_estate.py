@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from operator import attrgetter
 
 from facts.inventory.model import ListedHost, ListedMachine
 from facts.scalars import MAX_NAME_LENGTH
@@ -21,8 +22,11 @@ def with_hyper_v_replicas_and_sites(
     if not running:
         return machines, hosts
     hosted = [vm for vm in machines if vm.host.casefold() in running]
+    # sorted, so that the order of the files does not decide between two replicas of a machine
     replicas = {
-        _casefolded_id_or_name(vm): vm for vm in reversed(hosted) if vm.left_out == "replica"
+        _casefolded_id_or_name(vm): vm
+        for vm in sorted(hosted, key=attrgetter("host"))
+        if vm.replication_mode == "replica"
     }
     pairs = [
         (vm, replicas[_casefolded_id_or_name(vm)])
@@ -39,18 +43,19 @@ def with_hyper_v_replicas_and_sites(
         return places.get(machine.host.casefold(), machine.site)
 
     def with_hyper_v_details(vm: ListedMachine) -> ListedMachine:
-        return replace(
-            vm,
-            on_hyper_v=True,
-            site=site_of(vm),
-            replica_site=site_of(replicas[_casefolded_id_or_name(vm)])
-            if _has_listed_replica(vm, replicas)
-            else None,
-        )
+        vm = replace(vm, on_hyper_v=True, site=site_of(vm))
+        if not _has_listed_replica(vm, replicas):
+            return vm
+        replica = replicas[_casefolded_id_or_name(vm)]
+        return replace(vm, replica_site=site_of(replica), replica_host=replica.host)
+
+    def with_inferred_site(host: ListedHost) -> ListedHost:
+        site = places.get(host.name.casefold())
+        return replace(host, site=site, site_inferred=True) if site else host
 
     return (
         [with_hyper_v_details(vm) if vm.host.casefold() in running else vm for vm in machines],
-        [replace(host, site=places.get(host.name.casefold(), host.site)) for host in hosts],
+        [*map(with_inferred_site, hosts)],
     )
 
 

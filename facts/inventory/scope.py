@@ -12,8 +12,9 @@ from facts.design_builder import MAX_SITES
 from facts.generated_names import mark_name_if_it_looks_generated
 from facts.inventory.model import ListedMachine
 from facts.inventory.to_design import workload_answers_implied_by_machines
-from facts.inventory.updating import left_out_entry_for_machine, with_machines_replaced
+from facts.inventory.updating import left_out_entry_for_machine
 from facts.inventory.workload_names import unique_workload_names
+from facts.inventory.workload_updates import with_machines_replaced
 from facts.inventory.workloads import OTHER, ProposedWorkload
 from facts.question_bank import NO_LIMIT, UNKNOWN, by_id
 from facts.scalars import MAX_NAME_LENGTH

@@ -12,6 +12,7 @@ from typing import TypeVar
 from facts.design import Design, same_name
 from facts.inventory.model import Inventory, ListedMachine, Origin
 from facts.sections.left_out import REASONS, LeftOut
+from facts.sections.machines import Machine
 from facts.visible_text import normalise_for_comparison
 
 _Named = TypeVar("_Named")
@@ -91,13 +92,24 @@ def with_machines_included_again(
 
 
 def with_design_machines_included_again(inventory: Inventory, design: Design) -> Inventory:
-    """Return the inventory with the excluded machines included that the design already has."""
+    """Return the inventory with the excluded machines included that the design already has.
+
+    A replica or a placeholder has the name of its original, so it must also be in the same place.
+    """
+    places = {_name_and_place(vm) for owner in design.workloads for vm in owner.machines}
     missing = Counter(same_name(vm.name) for owner in design.workloads for vm in owner.machines)
     missing.subtract(same_name(machine.name) for machine in inventory.machines)
     chosen = []
     for machine in inventory.excluded:
         name = same_name(machine.name)
+        is_copy = machine.left_out in ("replica", "placeholder")
+        if is_copy and _name_and_place(machine.as_design_machine) not in places:
+            continue
         if missing[name] > 0 and machine.left_out not in ("total", "hidden", "duplicate"):
             missing[name] -= 1
             chosen.append(machine)
     return with_machines_included_again(inventory, chosen)
+
+
+def _name_and_place(machine: Machine) -> tuple[str, ...]:
+    return same_name(machine.name), machine.cluster, machine.host, machine.power

@@ -28,6 +28,7 @@ from facts.inventory.cells.backup_servers import is_backup_server
 from facts.inventory.cells.guest_systems import common_or_oldest_guest_system
 from facts.inventory.cells.products import CONTROLLER
 from facts.inventory.model import ListedHost, ListedMachine
+from facts.inventory.replicas import common_replica, listed_replica, replica_answers
 from facts.inventory.selection import as_left_out_entries
 from facts.inventory.workload_names import unique_workload_names
 from facts.inventory.workloads import (
@@ -45,7 +46,6 @@ from facts.sections.machines import MAX_MACHINES, Machine
 from facts.tiers import copy_tier_objectives_to_workloads
 
 _RESERVED = ("none", UNKNOWN)
-_INTERVALS = {30: "30-seconds", 300: "5-minutes", 900: "15-minutes"}
 _FIGURES = {"processors": "processors", "memory": "memory_gb", "disk_gb": "disk_gb"}
 """The size questions of a workload, and the field of a machine that answers each."""
 
@@ -97,17 +97,8 @@ def with_proposed_workloads_and_sites(
     if any(proposal.site not in sites for proposal in proposals):
         sites = {**sites, "": min(sites.values())}
     machines = [machine for proposal in proposals for machine in proposal.machines]
-    existing = {site.name for site in design.sites}
-    needed = dict.fromkeys(
-        sites[site] for proposal in proposals for site in proposal.sites if site in sites
-    )
-    # the first site of a design is its main one, whichever the list happens to begin with
-    sizes = Counter(sites.get(machine.site) for machine in machines)
-    new = [
-        Entity(name, site_answers_from_hosts(name, sites, machines, hosts))
-        for name in sorted(needed, key=lambda name: -sizes[name])
-        if name not in existing
-    ]
+    needed = (sites[site] for proposal in proposals for site in proposal.sites if site in sites)
+    design = with_sites_added(design, needed, sites, machines, hosts)
     names = unique_workload_names(
         proposals, sites, (workload.name for workload in design.workloads), language
     )
@@ -122,7 +113,26 @@ def with_proposed_workloads_and_sites(
                 proposal, name, _existing_guest_cluster_and_replica_answers(proposal, sites) | known
             )
         )
-    return replace(design, sites=(*design.sites, *new), workloads=(*design.workloads, *workloads))
+    return replace(design, workloads=(*design.workloads, *workloads))
+
+
+def with_sites_added(
+    design: Design,
+    names: Iterable[str],
+    sites: Mapping[str, str],
+    machines: Sequence[ListedMachine],
+    hosts: Sequence[ListedHost],
+) -> Design:
+    """Return the design with those of the named sites that it lacks, each with its hosts."""
+    existing, needed = {site.name for site in design.sites}, dict.fromkeys(names)
+    # the first site of a design is its main one, whichever the list happens to begin with
+    sizes = Counter(sites.get(machine.site) for machine in machines)
+    new = [
+        Entity(name, site_answers_from_hosts(name, sites, machines, hosts))
+        for name in sorted(needed, key=lambda name: -sizes[name])
+        if name not in existing
+    ]
+    return replace(design, sites=(*design.sites, *new))
 
 
 def exceeds_design_file_limits(design: Design) -> bool:
@@ -162,8 +172,8 @@ def site_answers_from_hosts(
     hosts: Sequence[ListedHost],
 ) -> dict[str, Value]:
     """Return a site's answers on its existing Hyper-V hosts and on the hosts to be replaced."""
+    hosts = hosts_of_site(name, sites, machines, hosts)
     machines = [machine for machine in machines if sites.get(machine.site) == name]
-    hosts = _hosts_of_site(name, sites, machines, hosts)
     answers: dict[str, Value] = {"host_release": UNKNOWN}
     replaced = [host for host in hosts if not host.is_existing_hyper_v_host]
     figures = {}
@@ -180,26 +190,36 @@ def site_answers_from_hosts(
     return {key: answers[key] for key in by_id("site") if key in answers}
 
 
-def _hosts_of_site(
+def hosts_of_site(
     name: str,
     sites: Mapping[str, str],
     machines: Sequence[ListedMachine],
     hosts: Sequence[ListedHost],
 ) -> list[ListedHost]:
-    """Return the hosts that are listed at a site, or that run one of its ``machines``."""
-    used = {machine.host for machine in machines}
+    """Return the hosts that are listed at a site, or that run one of its machines.
+
+    The only site of an inventory also gets the other hosts, unless they are listed at another site.
+    """
+    used = {machine.host for machine in machines if sites.get(machine.site) == name}
     is_only_site = {*sites.values()} == {name}
+    is_named = any(host.site and sites.get(host.site) == name for host in hosts)
     return [
-        host for host in hosts if is_only_site or sites.get(host.site) == name or host.name in used
+        host
+        for host in hosts
+        if sites.get(host.site) == name
+        or host.name in used
+        or (is_only_site and not (is_named and host.site))
     ]
+
+
+def size_of_host(host: ListedHost) -> HostSize:
+    """Return the size of a host as a design keeps it."""
+    return HostSize(int(host.memory_gb or 0), host.cores or 0)
 
 
 def _answer_that_lists_hosts(hosts: Sequence[ListedHost], count: int) -> dict[str, Value]:
     """Return the answer with the size of each host, or with their number if none is listed."""
-    sizes = {
-        (host.cluster, host.name.casefold()): HostSize(int(host.memory_gb or 0), host.cores or 0)
-        for host in hosts
-    }
+    sizes = {(host.cluster, host.name.casefold()): size_of_host(host) for host in hosts}
     listed = [(cluster, size) for (cluster, _), size in sizes.items()]
     return listed_hosts_answer(listed or [("", HostSize(0, 0))] * count)
 
@@ -349,15 +369,8 @@ def _existing_guest_cluster_and_replica_answers(
     proposal: ProposedWorkload, sites: Mapping[str, str]
 ) -> dict[str, Value]:
     """Return the answers that describe the machines' present guest cluster and replicas."""
-    first, answers = proposal.machines[0], proposal.answers_if_guest_cluster
-    targets = {machine.replica_site for machine in proposal.machines}
-    target = None if first.replica_site is None else sites.get(first.replica_site)
-    if target and targets == {first.replica_site}:
-        answers["wishes.second_copy"] = "hyper-v-replica"
-        answers["wishes.replica_interval"] = _INTERVALS.get(first.replica_seconds or 0, "")
-        if target != sites[first.site]:
-            answers |= {"survive.site": "yes", "second_copy.site": target}
-    return answers
+    replica = common_replica([listed_replica(machine, sites) for machine in proposal.machines])
+    return proposal.answers_if_guest_cluster | replica_answers(replica, sites[proposal.site])
 
 
 def _workload_from_proposal(

@@ -12,63 +12,53 @@ from facts.design import Design, Entity, same_name
 from facts.design_builder import MAX_WORKLOADS
 from facts.entered_text import forgetting_entered_text
 from facts.environments import ENVIRONMENT, PRODUCTION, TESTING
+from facts.inventory.changes import InventoryChange, with_missing_answers_filled
 from facts.inventory.columns.measurement_columns import IOPS, LOAD
+from facts.inventory.coverage import Coverage
 from facts.inventory.customer_tiers import with_existing_tiers_assigned
-from facts.inventory.host_updates import with_hosts_updated
+from facts.inventory.host_updates import sites_with_hosts_updated
 from facts.inventory.lookalikes import with_pairs_marked_again
 from facts.inventory.matching import (
+    Slot,
     assign_new_machines_to_workloads,
-    design_site_by_inventory_site,
     match_listed_machines_to_design,
     site_name_of_workload,
 )
 from facts.inventory.model import RULES, Inventory, ListedMachine
+from facts.inventory.replica_updates import with_replicas_updated
 from facts.inventory.selection import (
     all_excluded_machines,
     as_left_out_entries,
     with_machines_excluded,
 )
+from facts.inventory.site_matching import design_site_by_inventory_site, with_hosts_at_design_sites
 from facts.inventory.to_design import (
-    site_answers_from_hosts,
     with_proposed_workloads_and_sites,
-    workload_answers_implied_by_machines,
+    with_sites_added,
 )
+from facts.inventory.workload_updates import replace_machines_or_drop_workload
 from facts.inventory.workloads import propose, with_product_and_release_identified
 from facts.planned.edits import design_with_still_valid_plans_restored, design_with_todays_values
-from facts.question_bank import UNKNOWN, Value, by_id
-from facts.sections.left_out import CHOSEN, OFF, UNSUPPORTED, LeftOut
+from facts.question_bank import UNKNOWN, Value
+from facts.sections.left_out import CHOSEN, OFF, REASONS, UNSUPPORTED, LeftOut
 from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, OBSTACLES, RULE_COLUMNS, Machine
 
 SIZES = COLUMNS[1:]
-_IMPORTED = {"site", "product", "guest_system", "product_release", "sql_edition"}
-"""Answers that an import gives besides those that follow from the table of machines."""
 _DETAILS = ("cluster", "guest_system", "host", "purpose", "group")
 _MEASURED = {LOAD: ("load_percent", "load_kind"), IOPS: ("iops", "iops_kind")}
 
 
 @dataclass(frozen=True)
-class InventoryChange:
-    """One difference between the design and the inventory.
-
-    ``kind`` is ``added``, ``removed``, ``resized``, ``changed``, ``measured`` or ``elsewhere`` for
-    a machine of the workload ``owner``; ``followed`` or ``differs`` for the answer to the question
-    ``name``; ``dropped`` or ``emptied`` for a workload; ``untouched`` for a site.
-    ``values`` holds field, old value and new value.
-    """
-
-    kind: str
-    name: str
-    owner: str = ""
-    values: tuple[tuple[str, object, object], ...] = ()
-
-
-@dataclass(frozen=True)
 class Update:
-    """The updated design, what changed, and how many of its machines the inventory lists again."""
+    """The updated design, what changed, and how many of its machines the inventory lists again.
+
+    ``guessed_sites`` has the site that was assumed for each cluster or host of an unknown name.
+    """
 
     design: Design
     changes: tuple[InventoryChange, ...]
     matched: int
+    guessed_sites: Mapping[str, str]
 
 
 def without_machines_left_out_of_design(inventory: Inventory, design: Design) -> Inventory:
@@ -77,7 +67,7 @@ def without_machines_left_out_of_design(inventory: Inventory, design: Design) ->
     if not decided:
         return inventory
     # matched together with the others, so that namesakes are told apart
-    entries = (Entity("", {"site": entry.site}, (entry.machine,)) for entry in decided)
+    entries = _as_workloads(decided)
     matches, _ = match_listed_machines_to_design((*entries, *design.workloads), inventory.machines)
     reasons = {
         machine.origin: decided[index].reason
@@ -101,28 +91,32 @@ def update_design_from_inventory(
     today = _update_design_as_of_today(
         design_with_todays_values(design), inventory, language, with_off=with_off
     )
-    return replace(today, design=design_with_still_valid_plans_restored(today.design, design))
+    # a workload that was split off inherits the plans of its origin
+    earlier = {workload.name: workload for workload in design.workloads}
+    parts = (
+        replace(earlier[change.owner], name=change.name)
+        for change in today.changes
+        if change.kind == "split" and change.owner in earlier
+    )
+    planned = replace(design, workloads=(*design.workloads, *parts))
+    return replace(today, design=design_with_still_valid_plans_restored(today.design, planned))
 
 
 def _update_design_as_of_today(
     design: Design, inventory: Inventory, language: str, *, with_off: bool
 ) -> Update:
-    design, inventory = (
-        tiers.drop_answers_that_repeat_tier(design),
-        without_machines_left_out_of_design(inventory, design),
-    )
+    inventory = with_hosts_at_design_sites(inventory, design)
+    inventory = without_machines_left_out_of_design(inventory, design)
+    design = tiers.drop_answers_that_repeat_tier(design)
     inventory = with_existing_tiers_assigned(inventory, [tier.name for tier in design.tiers])
     listed = [
         with_product_and_release_identified(machine)
         for machine in inventory.machines
         if machine.passes_power_filter(with_off)
     ]
-    matches, added = match_listed_machines_to_design(design.workloads, listed)
-    sites = design_site_by_inventory_site(design, matches, listed, language)
-    covered = {
-        *sites.values(),
-        *(site_name_of_workload(design.workloads[owner]) for owner, _ in matches),
-    }
+    sites = design_site_by_inventory_site(design, listed, inventory.hosts, language)
+    matches, added = match_listed_machines_to_design(design.workloads, listed, sites)
+    coverage = Coverage(design, listed, inventory, sites, matches)
     joining, remaining = assign_new_machines_to_workloads(
         design, _with_details_from_left_out_entries(design, added), sites, matches
     )
@@ -130,53 +124,63 @@ def _update_design_as_of_today(
     providers = set().union(*resolve_dependencies(design.workloads)[0].values())
     workloads = []
     for index, old in enumerate(design.workloads):
-        if site_name_of_workload(old) not in covered and index not in joining:
-            changes += (
-                [InventoryChange("untouched", site_name_of_workload(old))] if old.machines else []
-            )
-            workloads.append(old)
-            continue
         pairs = [(vm, matches.get((index, place))) for place, vm in enumerate(old.machines)]
         machines = [
-            *_refresh_machines_and_record_changes(old, pairs, inventory.checked, sites, changes)
+            *_refresh_machines_and_record_changes(
+                old, pairs, inventory.checked, sites, coverage, changes
+            )
         ]
         newcomers = joining.get(index, [])
         machines += (machine.as_design_machine for machine in newcomers)
         changes += [_added(machine.name, old) for machine in newcomers]
         found = [new for _, new in pairs if new] + newcomers
-        stated = {
-            **_common_release_and_edition_answers(old, found),
-            **_environment_answer_from_machines(old, found),
-        }
         changes += _changes_for_differing_tiers(old, found)
-        workloads += _replace_machines_or_drop_workload(
-            _fill_missing_answers_and_record_changes(old, stated, changes),
+        stated = _common_release_and_edition_answers(old, found)
+        stated |= _environment_answer_from_machines(old, found)
+        workloads += replace_machines_or_drop_workload(
+            with_missing_answers_filled(
+                old, stated if len(found) == len(machines) else {}, changes
+            ),
             with_pairs_marked_again(old, machines),
             changes,
             needed=old.name in providers,
         )
-    updated_sites = _sites_with_hosts_updated(design, sites, listed, inventory, changes)
-    omitted = as_left_out_entries(
-        map(
-            with_product_and_release_identified, all_excluded_machines(inventory, with_off=with_off)
-        ),
-        sites,
+    omitted = map(
+        with_product_and_release_identified, all_excluded_machines(inventory, with_off=with_off)
     )
     kept = replace(
         design,
-        sites=tuple(updated_sites),
+        sites=tuple(sites_with_hosts_updated(design, sites, listed, coverage, changes)),
         workloads=tuple(workloads),
-        left_out=_updated_left_out_entries(design, omitted, covered, listed),
+        left_out=_updated_left_out_entries(design, [*omitted], added, matches, sites, coverage),
     )
     proposals = propose(Inventory(tuple(remaining)), limit=MAX_WORKLOADS - len(workloads))
     result = with_proposed_workloads_and_sites(kept, proposals, sites, inventory.hosts, language)
     for workload in result.workloads[len(workloads) :]:
         changes += [_added(machine.name, workload) for machine in workload.machines]
+    targets = (sites[vm.replica_site] for vm in listed if vm.replica_site)
+    result = with_sites_added(result, targets, sites, listed, inventory.hosts)
+    changes += (InventoryChange("new-site", at.name) for at in result.sites[len(design.sites) :])
+    result = tiers.copy_tier_objectives_to_workloads(result)
+    result = with_replicas_updated(result, inventory, sites, coverage, changes)
+    guessed = (host for host in inventory.hosts if host.site_guessed)
     return Update(
-        tiers.copy_tier_objectives_to_workloads(result),
-        _changes_with_untouched_sites_last(changes),
+        result,
+        (*changes, *_changes_for_unlisted_places(design, coverage)),
         len(matches),
+        {host.cluster or host.name: host.site for host in guessed if len(design.sites) > 1},
     )
+
+
+def _changes_for_unlisted_places(design: Design, coverage: Coverage) -> Iterator[InventoryChange]:
+    """Yield a change for each site, cluster or host whose machines were left as they are."""
+    for site in design.sites:
+        machines = coverage.unlisted_machines(site.name)
+        if site.name in coverage.sites:
+            places = dict.fromkeys(vm.cluster or vm.host or vm.name for vm in machines)
+            yield from (InventoryChange("unlisted", place, site.name) for place in places)
+        elif machines:
+            yield InventoryChange("untouched", site.name)
 
 
 def _added(machine: str, workload: Entity) -> InventoryChange:
@@ -184,37 +188,6 @@ def _added(machine: str, workload: Entity) -> InventoryChange:
     return InventoryChange(
         "added", machine, workload.name, ((tiers.QUESTION, None, tier),) if tier else ()
     )
-
-
-def _sites_with_hosts_updated(
-    design: Design,
-    sites: Mapping[str, str],
-    listed: Sequence[ListedMachine],
-    inventory: Inventory,
-    changes: list[InventoryChange],
-) -> list[Entity]:
-    """Return the sites with what the inventory says of their hosts, and add to ``changes``."""
-    updated_sites = []
-    for site in design.sites:
-        answers = site_answers_from_hosts(site.name, sites, listed, inventory.hosts)
-        updated, others = with_hosts_updated(site, answers)
-        values = ((key, site.answers.get(key), updated.answers.get(key)) for key in by_id("site"))
-        changes += (
-            InventoryChange("followed", key, site.name, ((key, old, new),))
-            for key, old, new in values
-            if old != new
-        )
-        updated_sites.append(_fill_missing_answers_and_record_changes(updated, others, changes))
-    return updated_sites
-
-
-def _changes_with_untouched_sites_last(
-    changes: Sequence[InventoryChange],
-) -> tuple[InventoryChange, ...]:
-    """Return the changes with each untouched site once, at the end."""
-    untouched = dict.fromkeys(change for change in changes if change.kind == "untouched")
-    others = (change for change in changes if change.kind != "untouched")
-    return (*others, *untouched)
 
 
 def _environment_answer_from_machines(
@@ -252,44 +225,44 @@ def _with_details_from_left_out_entries(
 
 
 def _updated_left_out_entries(
-    design: Design, omitted: Sequence[LeftOut], covered: set[str], listed: Sequence[ListedMachine]
+    design: Design,
+    omitted: Sequence[ListedMachine],
+    added: Sequence[ListedMachine],
+    matches: Mapping[Slot, ListedMachine],
+    sites: Mapping[str, str],
+    coverage: Coverage,
 ) -> tuple[LeftOut, ...]:
-    """Return the design's new list of left-out machines.
+    """Return the design's new list of left-out machines, in the order of the old one.
 
     It has the machines that the inventory excludes, completed by what the design knew of them. It
-    keeps the entries of sites that the inventory does not cover.
+    keeps the entries that the inventory does not cover.
     """
-    known: dict[object, LeftOut] = {}
-    earlier = (
+    known = [*design.left_out]
+    known += (
         left_out_entry_for_machine(owner, vm, "")
-        for owner in design.workloads
-        for vm in owner.machines
+        for index, owner in enumerate(design.workloads)
+        for position, vm in enumerate(owner.machines)
+        if (index, position) not in matches and coverage.includes(site_name_of_workload(owner), vm)
     )
-    for entry in (*design.left_out, *earlier):
-        for key in (entry.site, ""):
-            known.setdefault((same_name(entry.machine.name), key), entry)
+    omitted = [machine for machine in omitted if machine.left_out in REASONS]
+    found, others = match_listed_machines_to_design(_as_workloads(known), omitted, sites)
+    returned = {same_name(machine.name) for machine in added}
     entries = []
-    for new in omitted:
-        name = same_name(new.machine.name)
-        if old := known.get((name, new.site)) or known.get((name, "")):
-            machine = replace(
-                new.machine, **_old_values_of_unstated_fields(old.machine, new.machine)
-            )
-            site = new.site if (name, new.site) in known else old.site
-            remark = new.remark or (old.remark if old.reason == new.reason else "")
-            entries.append(
-                replace(old, machine=machine, reason=new.reason, site=site, remark=remark)
-            )
-        else:
-            entries.append(new)
-    names = {same_name(vm.name) for vm in listed}
-    names.update(same_name(entry.machine.name) for entry in omitted)
-    elsewhere = (
-        entry
-        for entry in design.left_out
-        if entry.site not in covered and same_name(entry.machine.name) not in names
-    )
-    return (*elsewhere, *entries)
+    for index, old in enumerate(known):
+        if listed := found.get((index, 0)):
+            new = listed.as_design_machine
+            machine = replace(new, **_old_values_of_unstated_fields(old.machine, new))
+            remark = listed.remark or (old.remark if old.reason == listed.left_out else "")
+            entries.append(replace(old, machine=machine, reason=listed.left_out, remark=remark))
+        elif not (
+            coverage.includes(old.site, old.machine) or same_name(old.machine.name) in returned
+        ):
+            entries.append(old)
+    return (*entries, *as_left_out_entries(others, sites))
+
+
+def _as_workloads(entries: Sequence[LeftOut]) -> list[Entity]:
+    return [Entity("", {"site": entry.site}, (entry.machine,)) for entry in entries]
 
 
 def _old_values_of_unstated_fields(
@@ -328,12 +301,16 @@ def _refresh_machines_and_record_changes(
     pairs: Sequence[tuple[Machine, ListedMachine | None]],
     checked: frozenset[str],
     sites: Mapping[str, str],
+    coverage: Coverage,
     changes: list[InventoryChange],
 ) -> Iterator[Machine]:
-    """Yield the machines that are still listed, and add what differs to ``changes``."""
+    """Yield the machines that stay, and add what differs to ``changes``."""
     for old, listed in pairs:
         if listed is None:
-            changes.append(InventoryChange("removed", old.name, workload.name))
+            if coverage.includes(site_name_of_workload(workload), old):
+                changes.append(InventoryChange("removed", old.name, workload.name))
+            else:
+                yield old
             continue
         new = _refreshed_machine(old, listed, checked)
         changes.extend(_machine_changes(old, new, workload.name))
@@ -407,65 +384,3 @@ def _changes_for_differing_tiers(
         yield InventoryChange(
             "differs", tiers.QUESTION, workload.name, ((tiers.QUESTION, workload_tier, tier),)
         )
-
-
-def _fill_missing_answers_and_record_changes(
-    entity: Entity, stated: Mapping[str, Value], changes: list[InventoryChange]
-) -> Entity:
-    """Fill in missing answers. An answer that differs from the inventory stays and is reported."""
-    answers = dict(entity.answers)
-    for key, value in stated.items():
-        if answers.get(key) != value:
-            kind = "differs" if key in answers else "followed"
-            changes.append(
-                InventoryChange(kind, key, entity.name, ((key, answers.get(key), value),))
-            )
-            answers.setdefault(key, value)
-    return replace(entity, answers=answers)
-
-
-def with_machines_replaced(workload: Entity, machines: tuple[Machine, ...]) -> Entity:
-    """Return the workload with other machines, of which there must be at least one.
-
-    Answers that were derived from the old machines are derived again from the new ones.
-    """
-    return _replace_machines_or_drop_workload(workload, machines, [], needed=True)[0]
-
-
-def _replace_machines_or_drop_workload(
-    old: Entity, machines: tuple[Machine, ...], changes: list[InventoryChange], *, needed: bool
-) -> list[Entity]:
-    """Return the workload with its new machines and updated derived answers, as a list of one.
-
-    The list is empty if the workload is dropped. That happens when it has no machines left, is not
-    ``needed``, and has no answers or overrides from the architect.
-    """
-    if machines == old.machines:
-        return [old]
-    product = str(old.answers.get("product"))
-    before, after = (
-        workload_answers_implied_by_machines(product, old.machines),
-        workload_answers_implied_by_machines(product, machines),
-    )
-    if not machines:
-        architect_answers = {
-            key for key, value in old.answers.items() if before.get(key) != value
-        } - _IMPORTED
-        keep = bool(architect_answers - {tiers.QUESTION} or old.overrides or needed)
-        changes.append(InventoryChange("emptied" if keep else "dropped", old.name))
-        return [replace(old, machines=())] if keep else []
-    answers = dict(old.answers)
-    for key in {**before, **after}:
-        given, new = answers.get(key), after.get(key)
-        if new in (given, before.get(key)):
-            continue
-        follows = given in (None, before.get(key))
-        if follows and new is None:
-            del answers[key]
-        elif follows and new is not None:
-            answers[key] = new
-        # sizes that follow are already listed machine by machine
-        if key not in ("processors", "memory", "disk_gb") if follows else new is not None:
-            kind = "followed" if follows else "differs"
-            changes.append(InventoryChange(kind, key, old.name, ((key, given, new),)))
-    return [replace(old, answers=answers, machines=machines)]

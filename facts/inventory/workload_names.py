@@ -11,6 +11,7 @@ from facts.inventory.lookalikes import name_without_series_number
 from facts.inventory.workloads import OTHER, ProposedWorkload
 from facts.question_bank import by_id
 from facts.scalars import MAX_NAME_LENGTH
+from facts.sections.machines import Machine
 
 _MAX_NAMED, _MAX_JOINED_NAMES = 2, 40
 _OFF = {"en": "switched off", "ja": "停止中"}
@@ -51,6 +52,13 @@ def unique_workload_names(
             )
         )
     return names
+
+
+def name_for_split_machines(machines: Sequence[Machine], taken: set[str]) -> str:
+    """Return a free name for machines that leave their workload, and add it to ``taken``."""
+    first, *others = (machine.name for machine in machines)
+    name = f"{first} (+{len(others)})" if len(others) > 1 else " + ".join((first, *others))
+    return _reserve_unique_name(name[:MAX_NAME_LENGTH].strip(), taken)
 
 
 def _names_from_customer_groups(

@@ -108,7 +108,7 @@ doubt.unclustered: {en: "Not a clustered role, so not restarted when its host fa
 doubt.apart: {en: "Anti-affinity rules keep these VMs on different hosts, and so does the design ({count}): {names}", ja: "アンチアフィニティ ルールを設計に引き継ぎ、別々のホストに配置します ({count} 台): {names}"}
 doubt.together: {en: "Affinity rules keep these VMs on one host. The build plan does not set such rules, so check whether they are still needed ({count}): {names}", ja: "アフィニティ ルールで同じホストに配置されています。このルールは構築手順では設定しないため、引き続き必要か確認してください ({count} 台): {names}"}
 doubt.replica-site: {en: "The hosts that keep these replicas are treated as a second site. Confirm that they are located elsewhere ({count}): {names}", ja: "レプリカを保持するホストを、別のサイトとして扱います。設置場所が異なることを確認してください ({count} 台): {names}"}
-doubt.replica-unlisted: {en: "Replicated to hosts that are not in the files, so the replica is not counted. Import the list of those hosts together with this one ({count}): {names}", ja: "複製先のホストがファイルにないため、レプリカは考慮していません。複製先の一覧も合わせて取り込んでください ({count} 台): {names}"}
+doubt.replica-unlisted: {en: "Replicated to hosts that are not in the files, so no replica is added to the design. Import the list of those hosts together with this one ({count}): {names}", ja: "複製先のホストがファイルにないため、レプリカは設計に追加しません。複製先の一覧も合わせて取り込んでください ({count} 台): {names}"}
 doubt.too-many-sites: {en: "The list has more sites than a design holds, so all are merged into one. Import it in parts to keep them ({count}): {names}", ja: "サイト数が上限を超えるため、1 つのサイトにまとめました。分けて扱うには、一覧を分割して取り込んでください ({count} 件): {names}"}
 doubt.clusters: {en: "{count} source clusters are merged, except that new hosts keep names such as DMZ or Oracle apart (the question “Clusters of the inventory” changes this): {names}", ja: "移行元の複数のクラスターを統合します。ホストを新規に提案する場合、DMZ や Oracle などの名前のものは分けたままにします。質問「移行元クラスターの扱い」で変更できます ({count} 件): {names}"}
 how-to-list: {en: "--list shows every name.", ja: "すべての名前を表示するには --list を指定します。"}
@@ -132,6 +132,8 @@ incomplete: {en: "The design is not updated: part of the inventory could not be 
 comments-lost: {en: "The comments of the design file could not be carried over. They remain in the earlier file.", ja: "設計ファイルのコメントを引き継げませんでした。コメントは更新前のファイルに残っています。"}
 updated: {en: "VMs added: {added}, removed: {removed}, resized: {resized}, otherwise changed: {changed}.", ja: "仮想マシンの追加 {added} 台、削除 {removed} 台、サイズ変更 {resized} 台、その他の変更 {changed} 台。"}
 mostly-removed: {en: "Most VMs of the design are not in this inventory. Check that it is the right one and complete.", ja: "設計の仮想マシンの大半が、このインベントリにありません。ファイルの取り違えや不足がないか確認してください。"}
+replicas-lost: {en: "These VMs have no replica any more, so the assessment no longer counts on their failover ({count}): {names}", ja: "次の仮想マシンにはレプリカがないため、レプリカへのフェールオーバーはできないものとして評価します ({count} 台): {names}"}
+sites-guessed: {en: "The design does not know these hosts or clusters by name. Check that each is at the site shown: {names}", ja: "次のホストまたはクラスターは設計に名前がないため、サイトを推定しました。設置場所が正しいか確認してください: {names}"}
 signed-before: {en: "The signatures stay with the versions that were signed. They do not cover these changes.", ja: "署名は、署名した時点の版とともに残ります。今回の変更は署名の対象に含まれません。"}
 change.added: {en: "Added", ja: "追加"}
 change.removed: {en: "Removed", ja: "削除"}
@@ -139,6 +141,15 @@ change.resized: {en: "Resized", ja: "サイズ変更"}
 change.changed: {en: "Changed", ja: "変更"}
 change.measured: {en: "Measurements replaced", ja: "実測値を更新"}
 change.machines: {en: "VMs: {count}", ja: "仮想マシン {count} 台"}
+change.replica-lost: {en: "No longer replicated", ja: "レプリカの消失"}
+change.replica-changed: {en: "Replication changed", ja: "レプリケーションの変更"}
+change.replica-new: {en: "Now replicated", ja: "レプリケーションの開始"}
+change.split: {en: "Split into a new workload, because its replication differs", ja: "レプリケーションの状態が異なるため、ワークロードを分割"}
+change.new-site: {en: "Site added", ja: "サイトを追加"}
+change.overridden: {en: "An override still counts on the lost replica; please remove it", ja: "なくなったレプリカを前提とする例外が残っています (削除してください)"}
+change.hosts-kept: {en: "Hosts left as they are, because only a part of the site is listed", ja: "サイトの一部のみの一覧のため、ホストは変更なし"}
+change.hosts-unlisted: {en: "Some hosts are not in the inventory, and are left as they are", ja: "インベントリにないホストがあるサイト (該当ホストは変更なし)"}
+change.unlisted: {en: "Not covered by the inventory, left as it is", ja: "インベントリの範囲外 (変更なし)"}
 change.elsewhere: {en: "Listed at another site, not moved", ja: "別のサイトに記載 (移動なし)"}
 change.followed: {en: "Value taken from the inventory", ja: "インベントリの値を回答に反映"}
 change.differs: {en: "Value kept, please check", ja: "回答を維持 (要確認)"}
@@ -161,6 +172,8 @@ field.together: {en: "Affinity rules", ja: "アフィニティ ルール"}
 field.host: {en: "Host", ja: "ホスト"}
 field.purpose: {en: "Purpose", ja: "用途"}
 field.group: {en: "System", ja: "システム"}
+field.replica_site: {en: "Replica site", ja: "複製先のサイト"}
+field.replica_seconds: {en: "Interval (seconds)", ja: "複製間隔 (秒)"}
 field.site: {en: "Site", ja: "サイト"}
 none: {en: none, ja: なし}
 power.on: {en: "on", ja: "稼働中"}

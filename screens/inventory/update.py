@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 import streamlit as st
 
@@ -12,9 +13,11 @@ from documents.summaries.inventory_summary import (
     update_counts_line,
     update_warnings,
 )
+from facts.inventory.site_matching import with_hosts_at_design_sites
 from facts.inventory.to_design import exceeds_design_file_limits
 from screens.inventory import findings, intake
 from screens.inventory.intake import Intake
+from screens.session import state
 from screens.streamlit_support.controlled import show_controlled_choice_widget
 from screens.streamlit_support.escape_markdown import escaped
 from screens.streamlit_support.language import current_language, ui_text
@@ -58,7 +61,8 @@ def show_update_preview(pending: Intake) -> None:
             st.warning(escaped(line))
         if rows := [*update_change_rows(result, language)]:
             _show_changes(rows)
-        findings.show_import_questions_and_doubts(pending.review)
+        placed = with_hosts_at_design_sites(pending.review.inventory, state.design())
+        findings.show_import_questions_and_doubts(replace(pending.review, inventory=placed))
 
 
 def _show_changes(rows: Sequence[ChangeRow]) -> None:

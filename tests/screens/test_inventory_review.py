@@ -7,8 +7,9 @@ from dataclasses import replace
 
 import pytest
 
+from facts.design_file import parse
 from facts.files.decoding import MAX_INPUT_BYTES
-from facts.inventory.reading import read_text
+from facts.inventory.reading import read, read_text
 from facts.sizing_basis import Basis
 from knowledge.text.catalogue import phrase
 from screens.inventory import upload
@@ -23,6 +24,7 @@ from screens.inventory.review import (
     with_product_assigned,
 )
 from screens.session.design_edits import Place, without_site_or_workload
+from tests.support.inputs.hyper_v_exports import export, imported_text, primary, replica
 from tests.support.paths import ROOT
 from tests.support.screens.screen_driver import design_of, markdown, opened, plain
 
@@ -224,3 +226,20 @@ def test_an_update_is_shown_before_it_changes_the_design() -> None:
     assert not at.exception
     names = [vm.name for workload in design_of(at).workloads for vm in workload.machines]
     assert sorted(names) == ["APP01", "APP02"]
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("language", "words"), [("en", "No longer replicated"), ("ja", "レプリカの消失")]
+)
+def test_the_preview_of_an_update_names_a_lost_replica(language: str, words: str) -> None:
+    before = export("CL", {"HV01": [primary("SQL01")]}), export("", {"DR01": [replica("SQL01")]})
+    files = [
+        export("CL", {"HV01": [primary("SQL01") | {"replication_mode": "None"}]}),
+        export("", {"DR01": []}),
+    ]
+    at = opened(language, parse(imported_text(*before)).design, "knowledge", answers=False)
+    at.session_state["inventory"] = Intake(files, new_review(read(files)), updating=True)
+    at.run()
+    assert [*at.table[0].value.iloc[0]][:2] == [words, "SQL01"]
+    assert any("SQL01" in warning.value for warning in at.warning)

@@ -370,7 +370,7 @@ class MachineRows:
                 read_purpose(rows, row),
             ),
             unclustered=rows.text(row, "clustered").lower() in ("false", "no"),
-            replicating=rows.text(row, "replica").lower() == "primary",
+            replication_mode=rows.text(row, "replica").lower(),
             replica_seconds=rows.read_count(line, row, "replication_seconds"),
             left_out=reason,
             perhaps_out=self.kinds.possible_reason_not_to_migrate(row, name, system),

@@ -110,7 +110,7 @@ update.existing: {en: "Update the open design", ja: "開いている設計を更
 update.new: {en: "Start a new design", ja: "新しい設計を作成する"}
 update.title: {en: "What this list changes", ja: "この一覧による変更"}
 update.apply: {en: "Update the design", ja: "この内容で設計を更新"}
-update.explained: {en: "Your answers, overrides and signatures are kept. The update can be undone.", ja: "回答、例外、署名はそのまま残ります。更新は元に戻せます。"}
+update.explained: {en: "Apart from the changes listed here, your answers, overrides and signatures are kept. The update can be undone.", ja: "ここに示す変更を除き、回答、例外、署名はそのまま残ります。更新は元に戻せます。"}
 update.kind: {en: "Change", ja: "変更の種類"}
 update.name: {en: "Name", ja: "名前"}
 update.owner: {en: "Workload", ja: "ワークロード"}
