@@ -152,6 +152,34 @@ def test_an_open_health_check_tells_the_method_in_use_and_the_conditions_of_its_
     assert "**Conditions for Hyper-V Replica.** SQL Server must be a standalone instance" in text
 
 
+ASKS = """site: Main, processors: 2, memory: 8, disk_gb: 100, survive: {site: yes},
+   wishes: {second_copy: hyper-v-replica}"""
+ASKING_FOR_REPLICA = f"""
+schema: 2
+sites: [{{name: Main, host_release: unknown}}, {{name: Far, role: dr, host_release: unknown}}]
+workloads:
+- {{name: Logon, product: ad-domain-controller, {ASKS}}}
+- {{name: Mail, product: exchange, {ASKS}}}
+- {{name: Orders, product: sql-server, deployment: ag, {ASKS}}}
+- {{name: Portal, product: sharepoint, {ASKS}}}
+"""
+
+
+@pytest.mark.sweep
+def test_every_product_that_asks_for_hyper_v_replica_is_told_its_support():
+    advice = recommended(parse(ASKING_FOR_REPLICA).design, DATE)
+    english, japanese = (
+        next(line for line in plain(report(advice, language)).splitlines() if title in line)
+        for language, title in (("en", "**Conditions for Hyper-V"), ("ja", "サポート条件**"))
+    )
+    assert "For Logon: Supported. Hosts and guests need Windows Server 2012 or later" in english
+    assert "For Mail: Treated as not supported." in english
+    assert "For Portal: Not supported." in english
+    assert "SQL Server must be a standalone instance" in english
+    assert "Logon の場合: サポート対象。" in japanese
+    assert "Mail の場合: サポート対象外とみなす。" in japanese
+
+
 def test_a_domain_controller_at_another_site_is_not_placed_at_the_recovery_site():
     row = next(line for line in chapter("open-check").splitlines() if line.startswith("| AD |"))
     assert row.endswith("| No replica; a domain controller runs at another site |")

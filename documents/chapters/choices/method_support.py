@@ -84,21 +84,33 @@ def vendor_support_cell(context: Context, row: Sequence[Sequence[MethodTrial]]) 
 
 
 def replica_conditions_paragraph(context: Context) -> str:
-    """Return Microsoft's conditions for the products that Hyper-V Replica copies; may be empty."""
+    """Return the support for Hyper-V Replica of the products that use or request it, if any."""
     said = []
     for names in context.equal_workload_groups:
         workload = context.blueprint.workloads[names[0]]
-        if not (workload.copy and workload.copy.kind == HYPER_V_REPLICA):
-            continue
-        support = vendor_support_for_method(context.advice, names[0], Event.SITE, HYPER_V_REPLICA)
-        if support.level is not SupportLevel.SUPPORTED:
-            told = (VENDOR_CONFIRMS, _WMI)
-            statements = list(_statements_on_conditions(context, support, workload, told))
+        wish = context.advice.decision("second_copy", workload.name).wish
+        if HYPER_V_REPLICA in (wish, workload.copy and workload.copy.kind):
+            support = vendor_support_for_method(
+                context.advice, workload.name, Event.SITE, HYPER_V_REPLICA
+            )
+            statements = _statements_on_replica(context, support, workload)
             said.append(_Said(names, support.record, statements))
     said.sort(key=lambda each: not any(key == _WRITE_ORDER for key, *_ in each.statements))
     text = context.join_sentences(_cited_sentences(context, said, has_subject=False))
     title = context.text("why_design.replica.conditions")
     return text and context.text("why_design.topic", title=title, text=text)
+
+
+def _statements_on_replica(
+    context: Context, support: Support, workload: Workload
+) -> list[_Statement]:
+    """Return the conditions. A plain yes or no comes first, in one statement with its reasons."""
+    told = (VENDOR_CONFIRMS, _WMI)
+    statements = list(_statements_on_conditions(context, support, workload, told))
+    if statements and support.level in (SupportLevel.SUPPORTED, SupportLevel.NOT_SUPPORTED):
+        texts = support_level_text(support, context.language), *(each.text for each in statements)
+        return [_Statement(_LEVEL, context.join_sentences(texts))]
+    return statements
 
 
 def _statements_on_trial(
