@@ -7,7 +7,7 @@ names.tiers: {en: "{name} ({count} systems)", ja: "{name} ({count} 件)"}
 names.in-tier: {en: "{title}: {name}", ja: "{title}: {name}"}
 names.example: {en: "{name} etc.", ja: "{name} など"}
 names.again: {en: "{name} (as above)", ja: "{name} (再掲)"}
-names.same-vms: {en: "see above", ja: "上段を参照"}
+names.same-vms: {en: "no further VMs", ja: "VM は上段に記載"}
 names.part: {en: "Part of {name}", ja: "{name}の一部"}
 names.part-of-tier: {en: "Some {name} VMs", ja: "「{name}」の一部"}
 names.new-controller: {en: "New DC", ja: "新規の DC"}

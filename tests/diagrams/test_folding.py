@@ -64,8 +64,7 @@ workloads: [{AD}]
     assert hosts == ["HV1-01", "HV2-01", "HV3-01"]
     canvas = Diagram(assessment, "en").canvas()
     assert words(canvas, "band").count("Logon") == 3
-    assert words(canvas, "band").count("Logon (as above)") == 1
-    assert words(canvas, "chip").count("see above") == 1
+    assert "Logon (as above)" not in words(canvas, "band")
     assert words(canvas, "copy") == ["AD replication", "asynchronous"] * 2
     assert "Quay\u20022 switches" in words(canvas, "site")
     assert any(text.endswith("one switch") for text in words(canvas, "cluster"))

@@ -19,8 +19,9 @@ from diagrams.topology.content.model import (
 )
 from diagrams.topology.content.notes import Notes, ordered_mbps_by_link_ends, owned_host_count
 from diagrams.topology.content.words import Words
-from facts.made_up_names import in_language
+from facts.made_up_names import in_language, kind_of_name
 from facts.question_bank import by_id
+from facts.visible_text import normalise_for_comparison
 from knowledge.briefing.briefing import Briefing
 from knowledge.briefing.outcomes.classes import SystemClass
 from knowledge.decisions import SITE_RECOVERY
@@ -35,6 +36,7 @@ from knowledge.text.estate.places import building_names, cluster_name_within_sit
 
 _PATHS, _GIGA = 2, 1000
 
+_KINDS_OF_NAME_BY_ROLE = {"role.dr": ("distant", "recovery"), "role.main": ("main",)}
 _MOST_HOST_SIZES = 2
 """The card of a cluster with more sizes shows only their minimum."""
 
@@ -141,7 +143,7 @@ def _shows_replica_broker(briefing: Briefing, cluster: Cluster) -> bool:
 def main_and_recovery_labels_by_site(blueprint: Blueprint, words: Words) -> dict[str, str]:
     """Return the role labels of the recovery sites, and of the largest site that sends copies.
 
-    A label that only repeats the name of its site is left out.
+    A label is left out if the name says the same, as "DR site" or "Osaka recovery site" does.
     """
     roles = {name: "role.dr" for name, site in blueprint.sites.items() if site.role == "dr"}
     sizes = Counter(
@@ -150,8 +152,16 @@ def main_and_recovery_labels_by_site(blueprint: Blueprint, words: Words) -> dict
     senders = sorted(blueprint.sites_sending_copies - roles.keys())
     if roles and senders:
         roles[max(senders, key=sizes.__getitem__)] = "role.main"
-    texts = {site: words.text(key) for site, key in roles.items()}
-    return {site: text for site, text in texts.items() if text.casefold() != site.casefold()}
+    return {
+        site: words.text(key)
+        for site, key in roles.items()
+        if kind_of_name(site) not in _KINDS_OF_NAME_BY_ROLE[key]
+        if _letters_of(words.text(key)) not in _letters_of(site)
+    }
+
+
+def _letters_of(text: str) -> str:
+    return "".join(normalise_for_comparison(text).split())
 
 
 def _platform_and_host_count_text(blueprint: Blueprint, cluster: Cluster, words: Words) -> str:

@@ -83,6 +83,8 @@ class Band:
     """Names the VMs that have its ``standing``, if the others are better off."""
     rank: int = 0
     """The briefing's rank of its class; the most critical has the lowest."""
+    is_repeat: bool = False
+    """Whether it is drawn a second time, without its VMs, only as the start of a further arrow."""
 
     @property
     def is_single_vm_tied_to_host(self) -> bool:

@@ -35,5 +35,4 @@ def band_as_repeat(band: Band, words: Words) -> Band:
     """Return a band for the row of a further arrow, so that nobody counts its VMs twice."""
     label = words.label_for_wording_key("names.again", band.names.text_per_name())
     by_tier = tuple(words.text("names.again", name=text) for text in band.names.by_tier)
-    total = replace(band.total, text=words.text("names.same-vms"))
-    return replace(band, names=replace(label, by_tier=by_tier), total=total, members=(), kept=None)
+    return replace(band, names=replace(label, by_tier=by_tier), is_repeat=True)

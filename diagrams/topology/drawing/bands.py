@@ -108,9 +108,14 @@ def draw_band(
     for number, kind in enumerate(band.warning_mark_kinds):
         with canvas.part("mark", kind):
             marks.draw_status_mark(canvas, column.lanes - 17 - _MARK * number, top, kind)
-    area = _draw_caption_and_return_chip_area(
-        canvas, band, Rect(column.lanes, rect.top, column.lanes_width, rect.height)
-    )
+    lanes = Rect(column.lanes, rect.top, column.lanes_width, rect.height)
+    if band.is_repeat:
+        with canvas.part("same-vms"):
+            canvas.draw_shape_centred_at(lanes.centre, (lanes.width, _CAPTION), CLEAR)
+            text = words.text("names.same-vms")
+            canvas.text(lanes.centre, lanes.width, text, MUTED, size=SMALL, align="centre")
+        return None
+    area = _draw_caption_and_return_chip_area(canvas, band, lanes)
     users = _draw_vms_of_band(canvas, band, area, card, frame, words)
     if band.shared_disk:
         return _draw_shared_disk(

@@ -172,30 +172,40 @@ def _draw_bands_and_arrows(
     """Draw the bands and their arrows; return the shared disks of each card by workload."""
     frames = {placed.key: placed.frame for placed in page.cards}
     disks: dict[str, dict[str, Rect]] = {}
-    bands = _named_bands_by_outline(topology, page, frames, words)
+    outlines = page.band_outline_by_place_in_row()
+    undrawn = _named_bands_by_outline(topology, page, frames, outlines, words)
     for row in page.rows:
-        for rect in row.rects:
-            band = bands[rect]
+        for rect in map(outlines.__getitem__, row.rects):
+            if (band := undrawn.pop(rect, None)) is None:
+                continue
             card, frame = topology.cards[band.card], frames[band.card]
             if disk := draw_band(canvas, band, rect, card, frame, words):
                 disks.setdefault(card.key, {}).update(dict.fromkeys(band.workloads, disk))
         if len(row.bands) > 1:
-            _draw_copy_arrow_of_row(canvas, topology, row)
+            _draw_copy_arrow_of_row(canvas, topology, row, outlines)
     return disks
 
 
 def _named_bands_by_outline(
-    topology: Topology, page: Page, frames: Mapping[str, Frame], words: Words
+    topology: Topology,
+    page: Page,
+    frames: Mapping[str, Frame],
+    outlines: Mapping[Rect, Rect],
+    words: Words,
 ) -> dict[Rect, Band]:
     """Return the bands of a page, named so that rows differ and the ends of an arrow agree."""
     bands = bands_told_apart((topology.bands[key] for key in page.band_keys), words)
     ends: list[tuple[Band, Rect, Frame]] = []
     seen: set[int] = set()
-    for row in page.rows:
-        for key, rect in zip(row.bands, row.rects, strict=True):
-            band = band_as_repeat(bands[key], words) if key in seen else bands[key]
-            seen.add(key)
-            ends.append((band, rect, frames[band.card]))
+    keys = {
+        outlines[rect]: key
+        for row in page.rows
+        for key, rect in zip(row.bands, row.rects, strict=True)
+    }
+    for rect, key in keys.items():
+        band = band_as_repeat(bands[key], words) if key in seen else bands[key]
+        seen.add(key)
+        ends.append((band, rect, frames[band.card]))
     return {
         rect: band
         for alike in group_by_key(((end[0].home, end[0].workloads), end) for end in ends).values()
@@ -281,7 +291,9 @@ def _paler_colour(colour: str) -> str:
     return "#" + "".join(f"{(value + 2 * 255) // 3:02X}" for value in bytes.fromhex(colour[1:]))
 
 
-def _draw_copy_arrow_of_row(canvas: Canvas, topology: Topology, row: PlacedRow) -> None:
+def _draw_copy_arrow_of_row(
+    canvas: Canvas, topology: Topology, row: PlacedRow, outlines: Mapping[Rect, Rect]
+) -> None:
     arrow, (source, target) = topology.arrows[row.bands[1]], row.rects
     y = (source.centre[1] + target.centre[1]) / 2
     start, end = (
@@ -291,7 +303,7 @@ def _draw_copy_arrow_of_row(canvas: Canvas, topology: Topology, row: PlacedRow) 
         marks.draw_labelled_copy_arrow(
             canvas,
             ((start, y), (end, y)),
-            (source, target),
+            (outlines[source], outlines[target]),
             (arrow.method, arrow.interval),
             STEEL if arrow.interrupted else ink_and_fill_of_band(topology.bands[arrow.target])[0],
             solid=arrow.synchronous and not arrow.interrupted,

@@ -8,12 +8,15 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import groupby
+from operator import itemgetter
 
 from diagrams.canvas import Rect
 from diagrams.topology.content.model import OFF_SITE, Topology
 from diagrams.topology.layout.frames import FULL_HEAD, STACK_DEPTH, Frame
 from diagrams.topology.layout.page_frames import PageFrames
 from diagrams.topology.layout.slots import BOTTOM, RIGHT, TOP, CardColumn
+from knowledge.briefing.grouping import group_by_key
 
 MAX_ROWS, MAX_PARTNERS = 8, 3
 PITCHES = (140, 130, 120, 110, 100, *range(96, 57, -2))
@@ -69,6 +72,24 @@ class Page:
     def band_keys(self) -> list[int]:
         """The keys of the bands on the page, from the top."""
         return list(dict.fromkeys(band for row in self.rows for band in row.bands))
+
+    def band_outline_by_place_in_row(self) -> dict[Rect, Rect]:
+        """Return the outline that is drawn for each rectangle of the rows.
+
+        A band with several arrows spans their rows, unless another band stands between them.
+        """
+        places = (
+            (rect.left, (key, rect))
+            for row in self.rows
+            for key, rect in zip(row.bands, row.rects, strict=True)
+        )
+        outlines: dict[Rect, Rect] = {}
+        for column in group_by_key(places).values():
+            for _, run in groupby(column, itemgetter(0)):
+                rects = [rect for _, rect in run]
+                whole = replace(rects[0], height=rects[-1].bottom - rects[0].top)
+                outlines |= dict.fromkeys(rects, whole if rects[1:] else rects[0])
+        return outlines
 
 
 @dataclass(frozen=True, slots=True)

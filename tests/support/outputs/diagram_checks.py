@@ -208,9 +208,13 @@ def check_rows_drawn(canvas, topology, page, wording):
     said, seen = "\n".join(words(canvas)), set()
     arrows = {int(part.name): part for part in parts(canvas, "copy")}
     assert arrows.keys() == {row.bands[1] for row in page.rows if len(row.bands) > 1}
+    whole = page.band_outline_by_place_in_row()
     for row in page.rows:
-        for key, rect in zip(row.bands, row.rects, strict=True):
-            band = topology.bands[key]
+        for key, place in zip(row.bands, row.rects, strict=True):
+            band, rect = topology.bands[key], whole[place]
+            assert inside(place, rect)
+            if place.top > rect.top:  # a further arrow of a band that spans several rows
+                continue
             marks = [part.name for part in parts(canvas, "mark") if inside(outline(part), rect)]
             assert marks == band.warning_mark_kinds
             (drawn,) = (part for part in parts(canvas, "band") if outline(part) == rect)
@@ -225,7 +229,8 @@ def check_rows_drawn(canvas, topology, page, wording):
             )
             chips = [part for part in parts(canvas, "chip") if inside(outline(part), rect)]
             if key in seen:  # the row of a further arrow does not count the VMs again
-                assert [*map(words_of, chips)] == [[wording.text("names.same-vms")]]
+                assert not chips
+                assert wording.text("names.same-vms") in said
                 continue
             seen.add(key)
             is_counted = words_of(chips[0]) == [band.total.text]
@@ -243,7 +248,8 @@ def check_rows_drawn(canvas, topology, page, wording):
         if len(row.bands) > 1:
             arrow, drawn = topology.arrows[row.bands[1]], arrows[row.bands[1]]
             assert words_of(drawn) == [arrow.method, arrow.interval]
-            assert (drawn.elements[0].ends, row.bands) == (row.rects, (arrow.source, arrow.target))
+            assert drawn.elements[0].ends == tuple(whole[place] for place in row.rects)
+            assert row.bands == (arrow.source, arrow.target)
 
 
 def check_storage_drawn(canvas, card, placed):
