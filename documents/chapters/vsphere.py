@@ -135,6 +135,9 @@ def _preparing_step(context: Context, conversions: Sequence[Conversion]) -> str:
     if any(each.method in _MAY_USE_VMM for each in conversions):
         record = guidance()[MoveMethod.VMM.record]
         sentences.append(context.with_citations(context.text("leaving.tools"), record))
+    if conversions:
+        record = guidance()["bitlocker-is-suspended-for-conversion"]
+        sentences.append(context.with_citations(context.text("leaving.bitlocker"), record))
     return context.join_sentences(sentences)
 
 

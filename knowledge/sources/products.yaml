@@ -678,3 +678,9 @@
   edition: "2020-10-07"
   read_on: 2026-12-26
   note: Not by Oracle. It agrees with the beginning of Oracle's paper, which was read in a copy.
+
+- id: upgrade-availability-replicas
+  title: Upgrade availability group replicas
+  url: https://learn.microsoft.com/sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances
+  edition: "2018-01-10"
+  read_on: 2027-01-10

@@ -141,3 +141,15 @@
   url: https://learn.microsoft.com/windows-server/get-started/locks-limits
   edition: "2024-10-25"
   read_on: 2026-12-25
+
+- id: numa-in-hyper-v
+  title: NUMA in Hyper-V
+  url: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/non-uniform-memory-access
+  edition: "2026-07-03"
+  read_on: 2027-01-10
+
+- id: configure-numa
+  title: Configure NUMA in Hyper-V
+  url: https://learn.microsoft.com/windows-server/virtualization/hyper-v/manage/configure-non-uniform-memory-access
+  edition: "2026-07-03"
+  read_on: 2027-01-10

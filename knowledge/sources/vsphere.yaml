@@ -1,4 +1,4 @@
-# Sources that the words of vSphere rest on, beside those of the records they cite.
+# Sources on the move from vSphere, and those that the words of vSphere rest on.
 
 - id: vsphere-fault-tolerance
   title: "Virtual Infrastructure JSON API: VirtualMachineFaultToleranceState"
@@ -39,3 +39,15 @@
   url: https://learn.microsoft.com/windows-server/manage/windows-admin-center/use/manage-failover-clusters
   edition: "2022-02-28"
   read_on: 2026-11-23
+
+- id: bitlocker-recovery-overview
+  title: BitLocker recovery overview
+  url: https://learn.microsoft.com/windows/security/operating-system-security/data-protection/bitlocker/recovery-overview
+  edition: "2024-06-18"
+  read_on: 2027-01-10
+
+- id: suspend-bitlocker
+  title: Suspend-BitLocker
+  url: https://learn.microsoft.com/powershell/module/bitlocker/suspend-bitlocker
+  edition: "2016-12-20"
+  read_on: 2027-01-10

@@ -97,6 +97,7 @@ extension:
 steps: {en: "The move takes these steps:", ja: 移行は、次の手順で進める。}
 step.prepare: {en: "**Prepare.** Check each VM for obstacles that the inventory does not show. Note the VLAN of each port group, carry each cluster's VLANs to all its hosts, and give the virtual switch the same name on each.", ja: "**準備**　台帳に現れない阻害要因がないか、仮想マシンごとに確認する。各ポート グループの VLAN を記録し、必要な VLAN をクラスターの全ホストに通す。仮想スイッチの名前は、全ホストで統一する。"}
 tools: {en: "Remove snapshots and VMware Tools from each VM before converting it.", ja: "変換の前に、スナップショットと VMware Tools を削除する。"}
+bitlocker: {en: "If a guest uses BitLocker, have its recovery password at hand and suspend it for the conversion, because the VM gets a new TPM.", ja: "ゲスト OS で BitLocker を使用している場合は、変換で TPM が変わるため、回復パスワードを用意し、BitLocker を中断しておく。"}
 step.try: {en: "**Try.** Move a few uncritical VMs of each kind before fixing dates.", ja: "**試行**　日程を決める前に、種類ごとに重要度の低い数台で試す。"}
 step.move: {en: "**Move** the others in small groups, and set the VLAN on each network adapter.", ja: "**移行**　残りを少数ずつ移行し、各 NIC に VLAN を設定する。"}
 clusters: {en: "VMs of the vSphere clusters {names} will share hosts; check whether security or licences require them to stay apart.", ja: "移行元のクラスター ({names}) の仮想マシンは、同じホストに同居する。セキュリティやライセンスの理由で分離が必要でないか確認する。"}

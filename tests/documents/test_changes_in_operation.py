@@ -10,6 +10,7 @@ import pytest
 from documents.handover.build.parameters import NOTHING
 from documents.handover.build.plan import _Plan, build_plan_files
 from documents.handover.build.rehearsals import RUNBOOK_TASKS
+from documents.report import report
 from documents.writing.context import Context
 from documents.writing.markdown import escape
 from knowledge.text.catalogue import LANGUAGES
@@ -75,6 +76,19 @@ def test_the_check_script_still_lists_the_manual_checks_under_their_numbers():
     listed = {step["Title"]: step["Number"] for step in site["ManualSteps"]}
     title = "Use identical nodes"
     assert f"| {listed[title]} | Mill | {title} |" in plan_of(advice)
+
+
+@pytest.mark.sweep
+def test_numa_spanning_is_checked_before_any_host_is_drained_for_the_upgrade():
+    assert_in_order(work_of(estate(upgrade(2022))), "NumaSpanningEnabled", "Suspend-ClusterNode")
+
+
+@pytest.mark.sweep
+def test_bitlocker_is_suspended_before_the_vms_are_converted():
+    advice = estate({"standing": "no", "vsphere": {"leaving": "yes", "method": "converter"}})
+    assert_in_order(work_of(advice), "Suspend-BitLocker", "Convert the VMs from vSphere")
+    (step,) = (line for line in report(advice, "en").splitlines() if "**Prepare.**" in line)
+    assert "BitLocker" in step
 
 
 def test_a_new_site_has_neither_changes_nor_a_checklist():

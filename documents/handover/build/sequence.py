@@ -65,7 +65,7 @@ _TASK_SLOTS = {
     "validation": ("set-path-time-limits",),
     "witness": ("set-cloud-witness-by-identity",),
     "pool": ("define-",),
-    "machines": ("convert-from-vsphere",),
+    "machines": ("suspend-bitlocker", "convert-from-vsphere"),
     "guest-validation": ("validate-guest-cluster",),
     "guest-cluster": (
         "give-guest-cluster-",

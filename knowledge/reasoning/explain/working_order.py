@@ -11,6 +11,7 @@ PHASES = ("settle", "networks", "storage", "cluster", "machines", "copies", "tes
 _PREFIXES: tuple[tuple[str, str], ...] = (
     ("rehearse-", "tests"),
     ("validate-quorum", "tests"),
+    ("suspend-bitlocker", "machines"),
     ("validate-guest-cluster", "machines"),
     ("keep-nodes-alike", "storage"),
     ("install-current-updates", "storage"),
@@ -117,6 +118,7 @@ _PREFIXES: tuple[tuple[str, str], ...] = (
     ("check-sql-edition", "settle"),
     ("check-certified", "settle"),
     ("check-slat", "settle"),
+    ("check-numa-spanning", "settle"),
     ("choose-", "settle"),
     ("find-", "settle"),
     ("size-csvs", "settle"),

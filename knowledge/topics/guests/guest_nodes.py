@@ -143,6 +143,11 @@ UPKEEP = (
         cites=("guest-nodes-are-updated-by-cau", "guest-nodes-take-no-other-updates"),
     ),
     rule(
+        "guest_node_is_paused_while_it_is_updated",
+        then=GUEST_CLUSTER.task("drain-guest-node"),
+        cites="guest-node-is-paused-for-updates",
+    ),
+    rule(
         "updates_of_hosts_and_guest_nodes_are_kept_apart",
         when(host_cluster_chosen=YES),
         then=GUEST_CLUSTER.task("keep-updates-apart"),

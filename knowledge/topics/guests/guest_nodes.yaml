@@ -164,6 +164,20 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: guest-node-is-paused-for-updates
+  en: >-
+    Pause a node of a guest cluster and move its roles to another node before updating it, and resume it afterwards.
+    Cluster-Aware Updating does this by itself. Moving a role can interrupt its clients briefly.
+  ja: >-
+    ゲスト クラスターのノードは、一時停止して役割を別のノードに移してから更新し、更新後に再開する。クラスター対応更新 (CAU) は、この操作を自動で行う。役割の移動時には、クライアントの接続が一時的に切れることがある。
+  sources:
+    - {id: suspend-clusternode, section: Description}
+    - {id: cluster-aware-updating, section: Feature description}
+  applies: {guest: ">=2012"}
+  strength: recommended
+  certainty: implied
+  checked: 2027-01-10
+
 - id: guest-nodes-take-no-other-updates
   en: >-
     Cluster-Aware Updating needs a firewall rule for restarts, which `Add-CauClusterRole -EnableFirewallRules` enables.

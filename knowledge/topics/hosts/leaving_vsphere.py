@@ -10,6 +10,13 @@ _MAY_USE_ADMIN_CENTER = one_of("not-stated", "admin-center")
 RULES = in_stage(
     Stage.LAYOUT,
     rule(
+        "bitlocker_is_suspended_for_the_conversion",
+        # Not only with a stated virtual TPM: that answer is "no" unless somebody has checked.
+        when(vsphere_leaving=YES),
+        then=Task(id="suspend-bitlocker"),
+        cites="bitlocker-is-suspended-for-conversion",
+    ),
+    rule(
         "machines_are_converted_from_vsphere",
         when(vsphere_leaving=YES),
         then=Task(id="convert-from-vsphere"),

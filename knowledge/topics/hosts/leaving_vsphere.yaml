@@ -103,6 +103,23 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: bitlocker-is-suspended-for-conversion
+  en: >-
+    A converted VM does not keep its virtual TPM, so BitLocker in the guest asks for the recovery password at the first
+    start. Have that password at hand, and suspend BitLocker until the VM runs on Hyper-V with a new TPM.
+  ja: 変換後の仮想マシンには仮想 TPM が引き継がれないため、ゲスト OS の BitLocker は、初回の起動時に回復パスワードを要求する。回復パスワードを用意したうえで、Hyper-V 上で新しい TPM を使って稼働するまで BitLocker を中断しておく。
+  sources:
+    - {id: bitlocker-recovery-overview, section: BitLocker recovery scenarios}
+    - {id: suspend-bitlocker, section: "Description; Example 1"}
+  strength: recommended
+  certainty: judgement
+  reasoning:
+    en: >-
+      Microsoft names a new TPM and a move to another computer as causes of recovery, and suspension as the way to avoid
+      it in planned work. These pages do not mention conversions; we take a converted VM for another computer.
+    ja: Microsoft は、回復が必要になる原因として TPM の交換と別のコンピューターへの移動を挙げ、計画的な作業では中断によって回避できるとしている。これらの文書に変換についての記載はないが、変換後の仮想マシンは別のコンピューターに当たると判断した。
+  checked: 2027-01-10
+
 - id: source-machine-is-the-way-back
   en: >-
     The VM on vSphere is shut down, not deleted, and serves for rollback until the new one is accepted.

@@ -65,6 +65,11 @@ DEPLOYMENTS = (
             then=About("guest_layer", "application").task("set-automatic-failover"),
             cites=("sql-synchronous-group", _ASYNCHRONOUS),
         ),
+        rule(
+            "availability_group_is_updated_without_automatic_failover",
+            then=About("guest_layer", "application").task("update-availability-replicas"),
+            cites="sql-group-is-updated-without-automatic-failover",
+        ),
         *(
             rule(
                 f"edition_of_sql_server_allows_{what}",

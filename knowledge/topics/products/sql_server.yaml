@@ -178,6 +178,19 @@
   certainty: stated
   checked: 2026-12-25
 
+- id: sql-group-is-updated-without-automatic-failover
+  en: >-
+    Switch off automatic failover while SQL Server or Windows is updated on the replicas of an availability group, so
+    that it does not fail over by accident. Update the secondary replicas first, fail over by hand to one that is
+    synchronized, and update the former primary last.
+  ja: 可用性グループのレプリカで SQL Server や Windows を更新する間は、意図しないフェールオーバーを防ぐため、自動フェールオーバーを無効にする。セカンダリ レプリカを先に更新し、同期済みのセカンダリに手動でフェールオーバーしてから、元のプライマリを最後に更新する。
+  sources:
+    - {id: upgrade-availability-replicas, section: "Rolling Upgrade Basics for Always On AGs; Rolling Upgrade Process"}
+  applies: {guest: ">=2008", product: {sql-server: ">=2012"}, deployment: [ag]}
+  strength: recommended
+  certainty: implied
+  checked: 2027-01-10
+
 - id: sql-standard-has-basic-groups
   en: >-
     The Standard edition of SQL Server 2016 or later supports only basic availability groups: two replicas, one database

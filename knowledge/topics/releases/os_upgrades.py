@@ -24,6 +24,7 @@ from knowledge.terms import INFO, WARNING
 
 _MOVES = one_of("next", "further")
 _ROLLING = "rolling-upgrade-from-2012r2"
+_NUMA = "wide-machines-need-numa-spanning-from-2025"
 _FROM = FromRecord(_ROLLING, "from_release")
 _CAN_ROLL: dict[str, Predicate] = {
     "present_host_release": ReleaseFrom(_FROM),
@@ -181,6 +182,15 @@ ON_THE_WAY = (
             ),
             then=Task(id="check-slat"),
             cites="slat-from-2016",
+        ),
+        rule(
+            "wide_machines_need_numa_spanning_from_2025",
+            when(
+                present_host_release=ReleaseBefore(FromRecord(_NUMA, "from_release")),
+                upgrade_host_release=ReleaseFrom(FromRecord(_NUMA, "from_release")),
+            ),
+            then=Task(id="check-numa-spanning"),
+            cites=_NUMA,
         ),
         rule(
             "old_machine_versions_do_not_run_from_2022",

@@ -162,6 +162,20 @@
   values: {from_release: "2016"}
   checked: 2026-12-25
 
+- id: wide-machines-need-numa-spanning-from-2025
+  en: >-
+    From Windows Server 2025 on, a VM with more virtual processors than one NUMA node has logical processors needs NUMA
+    spanning, which is on by default. Without it the VM cannot be started, restored or live-migrated there, although
+    earlier releases ran it.
+  ja: Windows Server 2025 以降では、仮想プロセッサの数が 1 つの NUMA ノードの論理プロセッサ数を超える仮想マシンに、NUMA スパニング (既定で有効) が必要である。無効にしていると、以前のバージョンでは稼働していた仮想マシンでも、起動、復元、ライブ マイグレーションができない。
+  sources:
+    - {id: numa-in-hyper-v, section: "NUMA spanning; How NUMA spanning behavior changed in Windows Server 2025"}
+    - {id: configure-numa, section: "Determine the NUMA topology of a Hyper-V host; Configure NUMA spanning on a Hyper-V host"}
+  strength: required
+  certainty: stated
+  values: {from_release: "2025"}
+  checked: 2027-01-10
+
 - id: lbfo-goes-before-2022
   en: >-
     Before a host is upgraded in place to Windows Server 2022 or later, remove any NIC team (LBFO) used by a virtual

@@ -168,6 +168,10 @@ task.update-guest-nodes-in-turn:
   name: {en: Update the guest nodes one by one, ja: ゲスト ノードの 1 台ずつの更新}
   en: Set up Cluster-Aware Updating in the guest cluster too, with `Add-CauClusterRole -EnableFirewallRules`, or update the nodes by hand one after another. Make sure that no other tool updates the nodes automatically.
   ja: ゲスト クラスターにも `Add-CauClusterRole -EnableFirewallRules` でクラスター対応更新 (CAU) を構成するか、ノードを手動で 1 台ずつ更新する。ほかの更新ツールがノードを自動で更新しないように設定する。
+task.drain-guest-node:
+  name: {en: Pause a guest node while it is updated, ja: 更新中のゲスト ノードの一時停止}
+  en: Before updating or restarting a guest node by hand, run `Suspend-ClusterNode -Drain -Wait` inside it, so that no role runs on it or fails over to it. Moving a role can interrupt its clients briefly. Run `Resume-ClusterNode` before going on to the next node.
+  ja: ゲスト ノードを手動で更新または再起動する前に、そのゲスト OS 内で `Suspend-ClusterNode -Drain -Wait` を実行し、役割を退避させてフェールオーバー先からも外す。役割の移動時には、クライアントの接続が一時的に切れることがある。`Resume-ClusterNode` で再開してから、次のノードに進む。
 task.keep-updates-apart:
   name: {en: Separate update windows for hosts and guest nodes, ja: ホストとゲスト ノードの更新時間帯の分離}
   en: Schedule the updates of the hosts and of the guest cluster so that they do not overlap.

@@ -188,6 +188,10 @@ task.set-up-workgroup-nodes:
   name: {en: Prepare the workgroup hosts, ja: ワークグループのホストの準備}
   en: Rename hosts that have been in a domain. Create the same local administrator with the same password on every host; unless it is the built-in one, set `LocalAccountTokenFilterPolicy` to 1. Set a common primary DNS suffix and trusted hosts, and create the cluster with `New-Cluster -AdministrativeAccessPoint DNS`. Live migration uses certificates of the cluster; test it.
   ja: ドメインに参加していたホストは、名前を変更する。全ホストに、名前とパスワードが同じローカル管理者を作成し、組み込みの管理者でなければ `LocalAccountTokenFilterPolicy` を 1 にする。共通のプライマリ DNS サフィックスと信頼されたホスト (TrustedHosts) を設定し、`New-Cluster -AdministrativeAccessPoint DNS` でクラスターを作成する。ライブ マイグレーションの認証にはクラスターの証明書が使用されるため、動作を確認する。
+task.suspend-bitlocker:
+  name: {en: Suspend BitLocker before converting a VM, ja: 変換前の BitLocker の中断}
+  en: If a guest uses BitLocker (`Get-BitLockerVolume`), keep the recovery password of each volume outside the VM, because its virtual TPM does not move with it. Before the last copy, run `Suspend-BitLocker -MountPoint "C:" -RebootCount 0`. Give the converted VM a virtual TPM, start it and run `Resume-BitLocker`. The original VM stays unprotected until it is deleted or BitLocker is resumed there too.
+  ja: ゲスト OS で BitLocker を使用している場合 (`Get-BitLockerVolume` で確認)、仮想 TPM は移行されないため、各ボリュームの回復パスワードを仮想マシンの外に保管する。最後のコピーの前に `Suspend-BitLocker -MountPoint "C:" -RebootCount 0` を実行する。変換後の仮想マシンで仮想 TPM を有効にして起動し、`Resume-BitLocker` を実行する。移行元の仮想マシンは、削除するか BitLocker を再開するまで保護されない。
 task.convert-from-vsphere:
   name: {en: Convert the VMs from vSphere, ja: vSphere からの仮想マシンの変換}
   en: Convert no VM with raw or shared disks or an unsupported guest OS. Move disks off vSAN, delete snapshots, install the Hyper-V drivers on Linux, and note IP addresses, VLANs and serial numbers. Move the VMs by the method and in the waves that the rationale gives. Switch over in a maintenance window, then remove any remaining VMware Tools and set memory and disk types as designed. Start with the less important VMs.

@@ -172,6 +172,10 @@ task.match-product-and-system:
   name: {en: Match product release and guest OS, ja: 製品とゲスト OS の組み合わせの見直し}
   en: Choose a release of the product that is supported on the guest OS, or a guest OS that supports the product.
   ja: ゲスト OS でサポートされる製品バージョンを選ぶか、その製品バージョンをサポートするゲスト OS を選ぶ。
+task.update-availability-replicas:
+  name: {en: Suspend automatic failover while availability replicas are updated, ja: 可用性レプリカの更新中の自動フェールオーバーの停止}
+  en: Before updating SQL Server or Windows, set the synchronous-commit replicas to manual failover. Update the secondary replicas, remote ones first. Fail over by hand to an updated replica whose state is SYNCHRONIZED, and update the former primary. Then restore automatic failover; until then, a failure of the primary needs an operator.
+  ja: SQL Server や Windows を更新する前に、同期コミットのレプリカを手動フェールオーバーに変更する。セカンダリ レプリカを、遠隔地のものから順に更新する。状態が SYNCHRONIZED の更新済みレプリカに手動でフェールオーバーし、元のプライマリを更新する。最後に自動フェールオーバーに戻す。戻すまでの間は、プライマリの障害時に担当者の操作が必要である。
 task.set-automatic-failover:
   name: {en: Set the availability group to automatic failover, ja: 可用性グループの自動フェールオーバーの設定}
   en: Set both replicas to synchronous commit with automatic failover, and monitor that the secondary stays synchronized.

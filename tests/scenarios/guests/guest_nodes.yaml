@@ -301,3 +301,24 @@
   expect:
     findings: [keep-anti-affinity-soft of SOFT]
     absent_findings: [keep-anti-affinity-soft of STRICT]
+
+- name: A guest node is paused while it is updated, an availability group stops failing over, and a single VM needs neither.
+  covers: [guest-node-is-paused-for-updates, sql-group-is-updated-without-automatic-failover]
+  design: |
+    house_rules: {combined_clustering: allow}
+    sites:
+      - {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}
+    workloads:
+      - {name: FCI, site: Main, product: sql-server, deployment: fci, guest_storage: {vhd-set: yes}}
+      - {name: FILES, site: Main, product: file-server, deployment: clustered, guest_storage: {vhd-set: yes}}
+      - {name: AG, site: Main, product: sql-server, product_release: 2022, deployment: ag}
+      - {name: LINUX, site: Main, product: sql-server, product_release: 2022, deployment: ag, guest_system: linux}
+      - {name: ONE, site: Main, product: sql-server, deployment: standalone}
+  expect:
+    tasks: [drain-guest-node of FCI, drain-guest-node of FILES, update-availability-replicas of AG]
+    absent_tasks:
+      - drain-guest-node of AG
+      - drain-guest-node of ONE
+      - update-availability-replicas of FCI
+      - update-availability-replicas of LINUX
+      - update-availability-replicas of ONE

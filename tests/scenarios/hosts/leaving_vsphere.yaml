@@ -62,3 +62,18 @@
     tasks: [convert-from-vsphere of Main]
     absent_tasks: [plan-vmm-conversion of Main, plan-conversion-gateway of Main]
     absent_findings: [conversion-is-a-preview of Main, conversion-lacks-a-part of Main]
+
+- name: BitLocker is suspended where VMs leave vSphere, even if nobody has stated a virtual TPM, and not where they stay.
+  covers: [bitlocker-is-suspended-for-conversion]
+  design: |
+    sites:
+      - {name: Main, host_release: 2025, vsphere: {leaving: yes, method: converter}}
+      - {name: Plant, host_release: 2025, vsphere: {leaving: yes}}
+      - {name: Branch, host_release: 2025}
+    workloads:
+      - {name: FINANCE, site: Main, product: other, virtual_tpm: yes}
+      - {name: APP, site: Plant, product: other}
+      - {name: DESKTOPS, site: Branch, product: other, virtual_tpm: yes}
+  expect:
+    tasks: [suspend-bitlocker of Main, suspend-bitlocker of Plant]
+    absent_tasks: [suspend-bitlocker of Branch]

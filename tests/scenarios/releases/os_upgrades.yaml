@@ -314,3 +314,20 @@
     findings: [replica-on-an-older-release of APP]
     tasks: [keep-machine-version of APP]
     severities: {replica-on-an-older-release of APP: warning}
+
+- name: NUMA spanning is checked wherever hosts are upgraded to 2025, and nowhere else.
+  covers: [wide-machines-need-numa-spanning-from-2025]
+  design: |
+    sites:
+      - {name: Main, standing: yes, host_release: 2022, upgrade_to: 2025, host_count: 3, shared_storage: {iscsi: yes}}
+      - {name: Lone, standing: yes, host_release: 2019, upgrade_to: 2025, host_count: 1}
+      - {name: Older, standing: yes, host_release: 2019, upgrade_to: 2022, host_count: 1}
+      - {name: New, standing: no, host_release: 2025, host_count: 1}
+    workloads:
+      - {name: APP, site: Main, product: other}
+      - {name: SHOP, site: Lone, product: other, survive: {host: no}}
+      - {name: TILL, site: Older, product: other, survive: {host: no}}
+      - {name: WEB, site: New, product: other, survive: {host: no}}
+  expect:
+    tasks: [check-numa-spanning of Main, check-numa-spanning of Lone]
+    absent_tasks: [check-numa-spanning of Older, check-numa-spanning of New]

@@ -270,7 +270,7 @@ NO_CONDITION = {
     *("create-s2d-volumes-from-tiers", "give-guest-cluster-a-share-or-cloud-witness"),
     *("give-guest-cluster-a-witness", "install-campus-update", "plan-conversion-gateway"),
     *("plan-full-copy-after-failover", "set-cloud-witness-by-identity", "set-up-data-guard"),
-    *("set-dag-witness", "share-a-vhdx"),
+    *("check-numa-spanning", "set-dag-witness", "share-a-vhdx"),
 }
 """These name one to say how a step is done, or of something that no answer states."""
 
