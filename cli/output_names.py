@@ -1,7 +1,9 @@
-"""Refuses a name for -o that promises another format than the command writes."""
+"""Refuses a name for -o, before any work, if it promises another format or has no folder."""
 
 from __future__ import annotations
 
+import errno
+import os
 from collections.abc import Iterable
 from pathlib import Path
 
@@ -56,6 +58,22 @@ def check_output_name(call: Invocation, verb: Command, commands: Iterable[Comman
     )
     error.args += (hint,) if hint else ()
     raise error
+
+
+def check_output_folder(call: Invocation) -> None:
+    """Raise UnusableInput if the folder of -o is missing, or if -o is itself a folder."""
+    if not (name := call.options.output):
+        return
+    path = Path(name)
+    try:
+        if path.is_dir():
+            raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
+        has_folder = path.parent.is_dir()
+    except OSError as error:
+        raise call.error_for_failed_file_operation("cli.unwritable", name, error) from None
+    if not has_folder:
+        file, folder = map(spell_out_invisible_characters, (name, str(path.parent)))
+        raise call.unusable_input_error("cli.no-folder", file=file, folder=folder)
 
 
 def _suffixes_of(written: str) -> tuple[str, ...]:

@@ -18,7 +18,7 @@ from cli.commands import COMMANDS
 from cli.invocation import Invocation
 from cli.model import Command, CommandOption
 from cli.options import COMMON
-from cli.output_names import check_output_name
+from cli.output_names import check_output_folder, check_output_name
 from cli.overview import overview_text
 from facts.system_language import system_language
 from facts.visible_text import spell_out_invisible_characters
@@ -99,6 +99,7 @@ def parse_command_line(arguments: list[str], language: str) -> tuple[Command, In
     _check_number_of_operands(verb, call)
     _refuse_or_reset_options_command_lacks(verb, call, parser)
     check_output_name(call, verb, COMMANDS.values())
+    check_output_folder(call)
     return verb, call
 
 

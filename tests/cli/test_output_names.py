@@ -62,3 +62,11 @@ def test_a_refusal_says_what_to_use_and_touches_no_file(run, line, advice):
     assert [text for text in advice if text not in errors] == []
     assert {path: path.read_bytes() for path in Path().iterdir()} == before
     assert "ファイルを作成しませんでした" in run(f"{line} --lang ja")[2]
+
+
+@pytest.mark.parametrize("command", COMMANDS.values(), ids=COMMANDS)
+def test_a_missing_folder_is_told_before_any_input_is_read(run, command):
+    operands = " ".join("absent" for operand in command.operands if operand.nargs != "?")
+    status, _, errors = run(f"{command.name} {operands} -o nowhere/out{command.suffix}")
+    assert status == 2
+    assert "there is no folder nowhere" in errors

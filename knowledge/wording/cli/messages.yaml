@@ -41,6 +41,7 @@ no-such-option-alone: {en: "The option {found} needs its decision, such as --dec
 nothing-near: {en: none, ja: なし}
 needs-file: {en: "The output of {command} is not text; name a file with -o.", ja: "{command} の出力はテキストではありません。-o でファイル名を指定してください。"}
 locked: {en: "{file} seems to be locked by another program. Close it in Word, Excel or wherever it is open, and try again. If it is not open, check its permissions.", ja: "{file} は、ほかのプログラムで使用中の可能性があります。Word や Excel などで開いている場合は、閉じてからもう一度実行してください。開いていない場合は、アクセス権を確認してください。"}
+no-folder: {en: "{file} cannot be written, because there is no folder {folder}.", ja: "フォルダー {folder} がないため、{file} に書き込めません。"}
 unwritable: {en: "{file} cannot be written: {reason}.", ja: "{file} に書き込めません: {reason}。"}
 problem: {en: "{file}:{line}:{column}: {text}", ja: "{file}:{line}:{column}: {text}"}
 no-such-verb: {en: "There is no command {found}. Choose from: {expected}.", ja: "{found} というコマンドはありません。使用できるコマンド: {expected}。"}
