@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 from cli.own_output import is_own_output, remember_output
 from cli.progress import ProgressReporter
 from documents.writing.picture_checksum import has_valid_checksum
-from facts.design_file import load
+from facts.design_file import load, write
+from facts.design_file_update import updated_file
 from facts.files.decoding import MAX_INPUT_BYTES
 from facts.files.safe_write import (
     OutputIsInput,
@@ -153,6 +154,19 @@ class Invocation:
                     backup=spell_out_invisible_characters(str(copy)),
                 )
             )
+
+    def save_design(self, design: Design, source: str, *, only_adds: bool = False) -> str:
+        """Write a new version of a design file over it, or to -o, and return the name to show.
+
+        If the version ``only_adds`` to the file, replacing that needs no copy.
+        """
+        target: str = self.options.output or source
+        if content := updated_file(self.read_input_file(source), design):
+            self.write_output_file(target, content, updates=source, only_adds=only_adds)
+        else:
+            self.write_output_file(target, write(design), updates=source)
+            self.print_warning("cli.rewritten")
+        return spell_out_invisible_characters(target)
 
     def _may_hold_work(self, path: Path, new: bytes, *, is_update: bool) -> bool:
         if is_other_than_regular_file(path) or not path.exists():

@@ -25,6 +25,7 @@ from facts.question_bank import NO_LIMIT, PROPOSE, UNKNOWN, Question, Value
 from facts.scalars import (
     MAX_TEXT_LENGTH,
     ScalarProblem,
+    as_yes_or_no,
     closest_spelling_match,
     parse_date_to_iso,
     to_half_width_stripped,
@@ -60,8 +61,6 @@ _CALENDAR_UNITS = {
 }
 _WRITTEN = ("d", "h", "min", "s")
 """The units in which design files are written."""
-_BOOLEANS = {"true": "yes", "false": "no"}
-"""As YAML libraries write yes and no."""
 _WHOLE_TEXTS = {
     **dict.fromkeys(("0", "zero", "ゼロ"), 0),
     **dict.fromkeys(("any", "no limit", "unlimited", "制限なし", "無制限"), NO_LIMIT),
@@ -115,15 +114,6 @@ def parse_answer_text(question: Question, text: str) -> Value:
     return _parse_free_text_answer(question, text)
 
 
-def parse_yes_or_no(text: str) -> bool:
-    """Parse a yes or no that is not the answer to a question; raises ScalarProblem otherwise."""
-    typed = to_half_width_stripped(text).casefold()
-    word = _BOOLEANS.get(typed, typed)
-    if word not in ("yes", "no"):
-        raise ScalarProblem("word", "yes, no")
-    return word == "yes"
-
-
 def _parse_free_text_answer(question: Question, text: str) -> str:
     if question.id == host_catalogue.QUESTION:
         return text.strip() and host_catalogue.catalogue_as_answer_text(
@@ -143,8 +133,7 @@ def _option_id_ignoring_case(question: Question, text: str) -> str:
     if text in question.words:
         return text
     words = {word.casefold(): word for word in (*question.words, UNKNOWN)}
-    typed = text.casefold()
-    return words.get(typed) or words.get(_BOOLEANS.get(typed, ""), text)
+    return words.get(text.casefold()) or words.get(as_yes_or_no(text), text)
 
 
 def format_answer_for_file(question: Question, value: Value) -> str:

@@ -14,6 +14,7 @@ MAX_NAME_LENGTH = 100
 MAX_TEXT_LENGTH = 1000
 _MAX_NAMED = 10
 _NARROW = {wide: wide - 0xFEE0 for wide in range(0xFF01, 0xFF5F)} | {0x3000: " ", 0xA0: " "}
+_YES_OR_NO = {"yes": "yes", "true": "yes", "no": "no", "false": "no"}
 _MONTHS = ("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec")
 _YEAR_FIRST = re.compile(r"([0-9]{4})(?:([-/.])([0-9]{1,2})\2|年([0-9]{1,2})月)([0-9]{1,2})日?")
 _YEAR_LAST = re.compile(r"([0-9]{1,2})([-/.])([0-9]{1,2})\2([0-9]{4})")
@@ -35,6 +36,11 @@ class ScalarProblem(ValueError):
 def to_half_width_stripped(text: str) -> str:
     """Strip the text and convert full-width letters, digits and spaces to ASCII."""
     return text if text.isascii() and text == text.strip() else text.translate(_NARROW).strip()
+
+
+def as_yes_or_no(text: str) -> str:
+    """Return "yes" or "no" for any way to write them, and an empty string for other text."""
+    return _YES_OR_NO.get(to_half_width_stripped(text).casefold(), "")
 
 
 def validated_text(text: str, max_length: int = MAX_TEXT_LENGTH) -> str:

@@ -8,7 +8,7 @@ from cli.invocation import Invocation
 from cli.judging import advice_selected_by_options
 from cli.model import Command, CommandOption, CommandOutput, Operand
 from cli.options import AS_OF, DESIGN, MATCHER
-from facts.design_file import within_limits, write
+from facts.design_file import within_limits
 from facts.scalars import MAX_TEXT_LENGTH, ScalarProblem, to_half_width_stripped
 from facts.sections.own_words import normalize_remark_to_one_line
 from facts.visible_text import spell_out_invisible_characters
@@ -46,10 +46,9 @@ def _run_choose_command(call: Invocation) -> CommandOutput:
         raise call.unusable_input_error("cli.choose.gone", number=row.number) from None
     if not within_limits(design):
         raise call.unusable_input_error("cli.choose.too-large")
-    target = call.options.output or source
-    call.write_output_file(target, write(design), updates=source)
+    target = call.save_design(design, source)
     after = recommended(design, advice.as_of, advice)
-    saved = phrase("cli.choose.saved", call.language, file=spell_out_invisible_characters(target))
+    saved = phrase("cli.choose.saved", call.language, file=target)
     return CommandOutput(
         f"{saved}\n\n{choices_text(after, call.language, row.number)}", after, saved=True
     )

@@ -8,7 +8,7 @@ from cli.commands.handover import make_file_named_by_command
 from cli.invocation import Invocation, UnusableInput
 from cli.model import Command, CommandOutput, Operand
 from cli.options import DESIGN, JUDGING
-from facts.design_file import insert_prices, within_limits, write
+from facts.design_file import within_limits
 from knowledge.text.catalogue import phrase
 
 
@@ -23,14 +23,10 @@ def _copy_workbook_prices_into_design(call: Invocation) -> CommandOutput:
     call.print_to_stderr(*quote.notices)
     if quote.errors:
         raise UnusableInput(*quote.errors)
-    priced, target = quote.design_with_quoted_prices(design), call.options.output or source
+    priced = quote.design_with_quoted_prices(design)
     if not within_limits(priced):
         raise call.unusable_input_error("order.read.too-many")
-    edited = insert_prices(call.read_input_file(source), priced)
-    only_adds = bool(edited) and not design.prices
-    call.write_output_file(target, edited or write(priced), updates=source, only_adds=only_adds)
-    if edited is None:
-        call.print_warning("order.read.rewritten")
+    call.save_design(priced, source, only_adds=not design.prices)
     confirmation = phrase("order.read.taken", call.language, count=len(quote.prices))
     return CommandOutput(f"{confirmation}\n", saved=True)
 

@@ -18,7 +18,7 @@ from cli.judging import (
 from cli.model import Command, CommandOption, CommandOutput, Operand
 from cli.options import DESIGN, JUDGING, MATCHER, RELEASE, VARIANT
 from facts.design import Design
-from facts.design_file import insert_signature, parse, write
+from facts.design_file import within_limits
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, validated_text
 from facts.sections.signatures import MAX_SIGNATURES, signature_named
 from facts.visible_text import spell_out_invisible_characters
@@ -63,14 +63,15 @@ def _run_sign_command(call: Invocation) -> CommandOutput:
     design = replace(
         design, signed=approved(shown, options.name, date, options.signer.strip()).signed
     )
-    target = options.output or source
-    _write_design_with_new_signature(call, design, source, target)
+    if not within_limits(design):
+        raise call.unusable_input_error("cli.not-signed")
+    target = call.save_design(design, source, only_adds=True)
     if options.variant or options.release:
         call.print_to_stderr(phrase("cli.answers-unchanged", call.language))
     confirmation = phrase(
         "since_signed.signed",
         call.language,
-        file=spell_out_invisible_characters(target),
+        file=target,
         name=spell_out_invisible_characters(options.name),
         date=format_iso_date(date, call.language),
     )
@@ -87,19 +88,6 @@ def _print_review(call: Invocation, advice: Advice) -> None:
         if lines := [text_of_row(advice, row, call.language).line for row in rows]:
             heading = phrase(f"deciding.{key}", call.language, count=len(lines))
             call.print_to_stderr(heading, *map(spell_out_invisible_characters, lines))
-
-
-def _write_design_with_new_signature(
-    call: Invocation, design: Design, source: str, target: str
-) -> None:
-    if content := insert_signature(call.read_input_file(source), design):
-        call.write_output_file(target, content, updates=source, only_adds=True)
-        return
-    content = write(design).encode("utf-8")
-    if parse(content).design != design:
-        raise call.unusable_input_error("cli.not-signed")
-    call.write_output_file(target, content, updates=source)
-    call.print_warning("cli.rewritten")
 
 
 def _run_compare_command(call: Invocation) -> CommandOutput:

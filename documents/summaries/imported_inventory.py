@@ -13,8 +13,8 @@ from documents.summaries import inventory_summary
 from documents.summaries.column_advice import column_question_warnings
 from facts.design import Design, Entity
 from facts.design_file import parse, write
+from facts.design_file_update import updated_file
 from facts.files.decoding import python_codec_name
-from facts.files.design_comments import with_comments_of_old_text
 from facts.inventory.columns.assignments import (
     BadAssignment,
     assignments_without_effect,
@@ -409,9 +409,9 @@ def _warnings_for_options_that_need_files(options: ImportOptions, language: str)
 def _rewrite_design_keeping_comments(
     design: Design, text: str, changed: Design, language: str, lines: list[str]
 ) -> Imported:
-    """Return the text of the changed design, with the comments of the old text.
+    """Return the text of the changed design, with the comments and spellings of the old text.
 
-    If the comments would alter the design, they are dropped and the summary says so.
+    If its layout prevents that, the text is written anew and the summary says so.
     """
     if changed == design:
         return Imported(text, tuple(lines))
@@ -419,16 +419,14 @@ def _rewrite_design_keeping_comments(
     titles = "|".join(re.escape(phrase("inventory.proposed", name)) for name in LANGUAGES)
     old = re.sub(rf"(?m)^# ({titles})\r?\n(# - .*\n)*", "", text)
     plain = _design_text_or_refuse_if_too_large(changed, language)
-    new = with_comments_of_old_text(old, plain)
     loaded = parse(plain)
     if loaded.design is None:
         raise _Refused(
             *(inventory_summary.file_problem_line(problem, language) for problem in loaded.problems)
         )
-    if new != plain and parse(new).design != loaded.design:
-        new = plain
-        lines.append(phrase("inventory.comments-lost", language))
-    return Imported(new.replace("\n", "\r\n") if "\r\n" in text else new, tuple(lines))
+    if updated := updated_file(old.encode("utf-8"), changed):
+        return Imported(updated.decode("utf-8"), tuple(lines))
+    return Imported(plain, (*lines, phrase("inventory.comments-lost", language)))
 
 
 def _design_text_or_refuse_if_too_large(design: Design, language: str) -> str:

@@ -6,6 +6,7 @@ import re
 from collections import deque
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import Any, NamedTuple, TypeVar
 
 import yaml
@@ -14,6 +15,7 @@ from facts.files.decoding import UTF_8, decode_file_content
 from facts.problems import Problem
 from facts.scalars import (
     ScalarProblem,
+    as_yes_or_no,
     closest_spelling_match,
     to_half_width_stripped,
     validated_name,
@@ -59,6 +61,8 @@ class StrictReader:
         self.notices: list[Problem] = []
         self.left_out = 0
         self.root: Node | None = None
+        self.source = ""
+        """The text in which the marks of the nodes count."""
         self._keys: dict[int, Node] = {}
         text = self._decode_or_report_problem(content)
         if text is not None:
@@ -188,6 +192,16 @@ class StrictReader:
             )
             return None
 
+    def read_yes_or_no(
+        self, fields: Mapping[str, Node], key: str, *, default: bool = False
+    ) -> bool:
+        """Return the yes or no under a key, or the default if the key is absent or empty."""
+        if key not in fields or not (text := self.text(fields[key])):
+            return default
+        if not (word := as_yes_or_no(text)):
+            self.report_problem("word", fields[key], expected="yes, no", path=key)
+        return word == "yes"
+
     def name(self, node: Node) -> str | None:
         """Return the text of a node if it is a valid name; else report it and return None.
 
@@ -217,9 +231,10 @@ class StrictReader:
         return values if all(key in values for key in required) else None
 
     def _parse_into_root_node(self, text: str) -> None:
+        self.source = text
         events = self._parse_into_events(text) if self._check_all_characters_allowed(text) else []
         if events:
-            self.root = _Composer(events).get_single_node()
+            self.root = _Composer(_with_nulls_emptied(events)).get_single_node()
             if self.root is None:
                 self.report_problem("empty", None)
 
@@ -316,6 +331,19 @@ class StrictReader:
         return events
 
 
+def _with_nulls_emptied(events: list[yaml.Event]) -> list[yaml.Event]:
+    """YAML libraries write an empty value as ``null``. It stays a word where it names something."""
+    nulls = [
+        (getattr(before, "value", ""), event)
+        for before, event in pairwise(events)
+        if isinstance(event, yaml.ScalarEvent) and event.value == "null" and not event.style
+    ]
+    if all(key != "name" for key, _ in nulls):
+        for _, event in nulls:
+            event.value = ""
+    return events
+
+
 class _Composer(yaml.composer.Composer, yaml.resolver.BaseResolver):
     """Composes nodes from parsed events, to avoid parsing the text a second time."""
 
@@ -364,12 +392,6 @@ def node_text_for_message(node: Node | None) -> str:
     if isinstance(node, yaml.SequenceNode):
         return "[...]"
     return str(node.value) or "''" if node is not None else ""
-
-
-def make_string_node(text: str, *, style: str | None = None) -> Node:
-    """Return a YAML scalar node that writes this text."""
-    # The C emitter refuses subclasses, such as the enum of verdicts or a made-up name.
-    return yaml.ScalarNode("tag:yaml.org,2002:str", str.__str__(str(text)), style=style)
 
 
 def line_and_column_of_mark(mark: Any) -> tuple[int, int]:

@@ -14,7 +14,8 @@ import yaml
 
 from facts import dependencies
 from facts.design import Design
-from facts.files.strict_yaml import StrictReader, line_and_column_of_mark, make_string_node
+from facts.files.strict_yaml import StrictReader, line_and_column_of_mark
+from facts.files.yaml_writing import make_string_node
 from facts.problems import Problem
 from facts.question_bank import UNKNOWN, questions
 

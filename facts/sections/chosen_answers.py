@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from facts.files.strict_yaml import Node, StrictReader
+from facts.files.yaml_writing import make_plain_node, make_string_node
+from facts.question_bank import Question, by_id
+from facts.scalars import as_yes_or_no
 
 _NAME_COUNTS = {"site": 1, "workload": 1, "link": 2}
 PLANNED, PRESET, ADOPTED, PROPOSED, POSITION = KINDS = (
@@ -31,13 +34,19 @@ class ChosenAnswer:
     kind: str = ""
 
 
+def answer_node(question: Question | None, text: str) -> Node:
+    """Return the text of an answer as a node. An option is also read as ``true`` or ``false``."""
+    return make_plain_node(text) if question and text in question.words else make_string_node(text)
+
+
 def chosen_answer_fields(answer: ChosenAnswer) -> dict[str, object]:
     """Return the keys and values with which a design file holds the answer."""
+    question = by_id(answer.entity).get(answer.question)
     return {
         answer.entity: answer.names[0] if len(answer.names) == 1 else [*answer.names],
         "question": answer.question,
-        "value": answer.value,
-        "replaced": answer.replaced,
+        "value": answer.value and answer_node(question, answer.value),
+        "replaced": answer.replaced and answer_node(question, answer.replaced),
         "kind": answer.kind,
     }
 
@@ -68,4 +77,7 @@ def read_chosen_answer(
     if (kind := texts.get("kind")) and kind not in KINDS:
         reader.report_problem("word", fields["kind"], expected=", ".join(KINDS), found=kind)
     question = reader.name(fields["question"])
+    if (asked := by_id(entity).get(question or "")) and asked.kind == "word":
+        for key in texts.keys() & {"value", "replaced"}:
+            texts[key] = as_yes_or_no(texts[key]) or texts[key]
     return ChosenAnswer(entity, names, question, **{"value": "", **texts}) if question else None

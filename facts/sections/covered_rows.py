@@ -7,7 +7,8 @@ from dataclasses import dataclass
 
 import yaml
 
-from facts.files.strict_yaml import Node, StrictReader, make_string_node
+from facts.files.strict_yaml import Node, StrictReader
+from facts.files.yaml_writing import make_plain_node, make_string_node
 from facts.scalars import ScalarProblem, to_half_width_stripped
 
 TEXT_KEYS = ("workload", "site", "cluster", "link", "event", "measure", "cause", "status")
@@ -42,10 +43,11 @@ class CoveredRow:
 def covered_row_node(row: CoveredRow) -> Node:
     """Return a row as a design file holds it. A reply can have hundreds, so it is no block."""
     texts = {key: getattr(row, key) for key in (*TEXT_KEYS, *FIGURE_KEYS)}
-    texts[OPEN_KEY] = "yes" if row.is_open else ""
     nodes = {
         key: make_string_node(str(text)) for key, text in texts.items() if text not in ("", None)
     }
+    if row.is_open:
+        nodes[OPEN_KEY] = make_plain_node("yes")
     if row.lost_sites:
         nodes[LOST_SITES_KEY] = names_node(row.lost_sites)
     pairs = [(make_string_node(key), node) for key, node in nodes.items()]
@@ -87,7 +89,7 @@ def read_covered_row(reader: StrictReader, node: Node) -> CoveredRow:
         achieved=figure("achieved"),
         vms=figure("vms"),
         lost_sites=read_texts(reader, fields.get(LOST_SITES_KEY)),
-        is_open=text(OPEN_KEY) not in ("", "no", "false"),
+        is_open=reader.read_yes_or_no(fields, OPEN_KEY),
     )
 
 

@@ -54,6 +54,15 @@ class DecisionOutcome(StrEnum):
     ASSUMED = "assumed"
 
 
+OUTCOME_OF_CONDITION = {
+    "confirm": DecisionOutcome.CONFIRMED,
+    "deny": DecisionOutcome.DENIED,
+    "keep-denied": DecisionOutcome.DENIED,
+    "assume": DecisionOutcome.ASSUMED,
+}
+"""What each choice in a row about a condition comes to."""
+
+
 class RowSubject(NamedTuple):
     """What a row is about, without any figure: the kind of problem, and where it occurs."""
 
@@ -94,6 +103,8 @@ class LogEntry:
     """Whether the words were worked out after the decision, so that nobody may have read them."""
     words: Mapping[str, RowWords] = field(default_factory=dict)
     priority: Priority | None = None
+    written_outcome: DecisionOutcome | None = None
+    """What the file says instead of ``outcome``, against the rest of the row. Saving keeps it."""
 
 
 def log_entry_fields(entry: LogEntry) -> dict[str, object]:
@@ -104,16 +115,16 @@ def log_entry_fields(entry: LogEntry) -> dict[str, object]:
         "id": entry.id,
         "about": {"matter": matter, "sites": sites and names_node(sites)}
         | {"workloads": workloads and names_node(workloads)},
-        "outcome": entry.outcome,
+        "outcome": entry.written_outcome or entry.outcome,
         "choice": entry.choice,
         "recommended": entry.recommended,
         "advice": entry.agreement,
-        "finding": entry.is_finding and "yes",
+        "finding": entry.is_finding,
         "priority": entry.priority,
         "superseded_by": entry.superseded_by,
         "offered": dict(entry.offered),
         "asks": [*map(chosen_answer_fields, entry.asks)],
-        "reconstructed": entry.is_reconstructed and "yes",
+        "reconstructed": entry.is_reconstructed,
         "words": {language: row_words_fields(said) for language, said in entry.words.items()},
     }
 
@@ -146,21 +157,24 @@ def read_log_entry(reader: StrictReader, fields: Mapping[str, Node]) -> LogEntry
         choice=text("choice") if outcome else "",
         recommended=text("recommended"),
         agreement=word("advice", AGREEMENTS),
-        is_finding=word("finding", ("yes", "no")) == "yes",
+        is_finding=reader.read_yes_or_no(fields, "finding"),
         superseded_by=read_positive_number(reader, fields, "superseded_by"),
         offered={key: read_text(reader, offered or {}, key) for key in offered or ()},
         asks=tuple(filter(None, asks)),
-        is_reconstructed=word("reconstructed", ("yes", "no")) == "yes",
-        words=_read_words(reader, fields["words"]) if "words" in fields else {},
+        is_reconstructed=reader.read_yes_or_no(fields, "reconstructed"),
+        words=_read_words(reader, fields.get("words")),
         priority=Priority(priority) if priority else None,
     )
 
 
-def _read_words(reader: StrictReader, node: Node) -> dict[str, RowWords]:
-    languages = read_fields(reader, node, LANGUAGES_OF_LOG)
-    if missing := [language for language in LANGUAGES_OF_LOG if language not in languages]:
-        reader.report_problem("missing", node, expected=", ".join(missing), found="")
-    return {language: read_row_words(reader, said) for language, said in languages.items()}
+def _read_words(reader: StrictReader, node: Node | None) -> dict[str, RowWords]:
+    """A language without words borrows the other's. Without any, they are worked out later."""
+    languages = read_fields(reader, node, LANGUAGES_OF_LOG) if node and node.value else {}
+    read = {key: read_row_words(reader, said) for key, said in languages.items() if said.value}
+    stated = [said for said in read.values() if said != RowWords()]
+    if not stated:
+        return {}
+    return {key: read[key] if read.get(key) in stated else stated[0] for key in LANGUAGES_OF_LOG}
 
 
 def read_positive_number(

@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from facts.files.strict_yaml import Node, StrictReader
+from facts.files.yaml_writing import make_plain_node
 from facts.scalars import validated_text
 
 _MAX_LENGTH = 20_000
@@ -87,7 +88,7 @@ def row_words_fields(words: RowWords) -> dict[str, object]:
                 "id": option.id,
                 "title": option.title,
                 "consequence": listed(option.consequence),
-                "listed": "" if option.is_listed else "no",
+                "listed": None if option.is_listed else make_plain_node("no"),
             }
             for option in words.options
         ],
@@ -127,7 +128,7 @@ def _read_option(reader: StrictReader, node: Node) -> OfferedOption:
         id=read_text(reader, fields, "id"),
         title=read_text(reader, fields, "title"),
         consequence=_read_sentences(reader, fields.get("consequence")),
-        is_listed=read_text(reader, fields, "listed") != "no",
+        is_listed=reader.read_yes_or_no(fields, "listed", default=True),
     )
 
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from operator import attrgetter
 
 from facts.question_bank import by_id
-from facts.scalars import ScalarProblem, validated_name
+from facts.scalars import ScalarProblem, as_yes_or_no, validated_name
 
 COLUMNS = ("name", "processors", "memory_gb", "disk_gb")
 DETAIL_COLUMNS = (
@@ -243,7 +243,7 @@ def machine_from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
             validated_word_cell(word, OBSTACLES, line) for word in details["obstacles"].split()
         ),
         host=details["host"],
-        clustered=validated_word_cell(details["clustered"], WORDS["clustered"], line),
+        clustered=_parse_clustered_cell(details["clustered"], line),
         doubts=tuple(validated_word_cell(word, DOUBTS, line) for word in details["doubts"].split()),
         purpose=details["purpose"],
         group=details["group"],
@@ -257,6 +257,12 @@ def machine_from_cells(cells: Mapping[str, str], line: int = 0) -> Machine:
         apart=_parse_rule_names(details["apart"], line),
         together=_parse_rule_names(details["together"], line),
     )
+
+
+def _parse_clustered_cell(text: str, line: int) -> str:
+    """Only a no is stored, since a VM on a cluster is taken to be one of its roles."""
+    word = validated_word_cell(as_yes_or_no(text) or text, ("yes", "no"), line)
+    return "no" if word == "no" else ""
 
 
 def _parse_rule_names(text: str, line: int) -> tuple[str, ...]:

@@ -549,7 +549,6 @@ screen.not-a-list:
   en: "{file} is an order list, not a list of VMs. To use its prices, open the design and upload it under “Your prices” on the tab “Order list”."
   ja: "{file} は調達品一覧で、仮想マシンの一覧ではありません。単価を取り込むには、設計を開き、「調達品目」タブの「単価の取り込み」でアップロードしてください。"
 read.too-many: {en: "With these prices the design would be too large to open.", ja: "これらの単価を追加すると、設計が大きくなりすぎて開けなくなります。"}
-read.rewritten: {en: "The design file was written anew, without its comments.", ja: "設計ファイルを書き直したため、コメントは引き継がれていません。"}
 share.switch.open-speed: {en: "with {ports}", ja: "{ports}が必要"}
 detail.free-ports: {en: free ports to be confirmed, ja: 空きポートは要確認}
 not-included: {en: "Cables, racks, power, a UPS, boot drives, certificates, and other software and support contracts are not included.", ja: "ケーブル、ラック、電源設備、UPS、起動用ドライブ、証明書、記載のないソフトウェアと保守契約は含まない。"}

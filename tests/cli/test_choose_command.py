@@ -95,7 +95,7 @@ def test_the_command_saves_what_the_function_returns_and_keeps_the_old_file(run)
     (row,) = (row for row in listed_decisions(assess(design).advice) if row.number == MEMORY)
     status, _, _ = run("choose d.yaml ２ ａｃｃｅｐｔ --remark Later")
     assert status == 1, "the requirements are still not met"
-    assert DESIGN.read_bytes() == write(choose(design, row.id, "accept", remark="Later")).encode()
+    assert write(load(DESIGN).design) == write(choose(design, row.id, "accept", remark="Later"))
     assert EXISTING_CLUSTER.encode() in files().values()
 
 
@@ -161,3 +161,63 @@ def test_stored_words_and_arguments_cannot_steer_the_terminal(run, capsys):
     printed = "".join(capsys.readouterr())
     assert printed.count("202E") == 2
     assert not {"\u202e", "\x1b"} & {*printed}
+
+
+COMMENTED = """\
+# Figures from the site visit.
+schema: 2
+as_of: 2027-01-10
+sites:
+  - name: Main
+    standing: true
+    host_release: 2025
+    host_count: 2
+    host_cores: 16
+    host_installed_memory: 128   # all slots are full
+    volume_gb: 8 TB
+    shared_storage: {iscsi: yes}
+    wishes: {witness: disk, network_pattern: converged}
+    networks: {iscsi-host: {redundancy: mpio}}
+    local_controller: outside
+    offsite: {backup: yes}
+workloads:
+  # 業務サーバー
+  - {name: App, site: Main, product: other, processors: 4, memory: 16GB, instances: 8, disk_gb: 300}
+"""
+
+
+@sweep
+@pytest.mark.parametrize(
+    ("encoding", "choices"),
+    [("utf-8", ["cure", "done", "not-done", "withdraw"]), ("cp932", ["accept", "cure-2"])],
+)
+def test_every_kind_of_choice_keeps_comments_and_spellings(run, encoding, choices):
+    DESIGN.write_bytes(COMMENTED.encode(encoding))
+    source = DESIGN
+    for choice in choices:
+        target = Path(f"{choice}.yaml")
+        _, _, errors = run(f"choose {source} 1 {choice} -o {target}")
+        assert "anew" not in errors
+        lines = target.read_bytes().decode(encoding).splitlines()
+        changed = [line for line in COMMENTED.splitlines() if line not in lines]
+        assert len(changed) == (choice == "done")
+        assert any(line.endswith("   # all slots are full") for line in lines)
+        assert (memory(target)[0] > 128) == (choice == "done")
+        source = target
+    assert DESIGN.read_bytes() == COMMENTED.encode(encoding)
+
+
+@sweep
+@pytest.mark.parametrize(
+    ("command", "language", "told"),
+    [("check", "en", "names the site Leeds"), ("json", "ja", "サイト Leeds は設計に存在しない")],
+)
+def test_a_fault_in_the_log_is_told_with_its_line(run, command, language, told):
+    row = "- {id: a, number: 1, about: {matter: memory, sites: [Leeds]}}"
+    DESIGN.write_bytes(f"{COMMENTED}log:\n{row}\n".encode())
+    status, output, errors = run(f"{command} d.yaml --lang {language}")
+    (line,) = (
+        line for line in (output if command == "check" else errors).split("\n") if told in line
+    )
+    assert "21" in line
+    assert status != UNUSABLE

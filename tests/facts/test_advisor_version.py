@@ -3,7 +3,8 @@
 import yaml
 
 from facts.design import Design
-from facts.design_file import insert_signature, parse, write
+from facts.design_file import parse, write
+from facts.design_file_update import updated_file
 from hyperv_ha_advisor import __version__
 from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
@@ -27,6 +28,6 @@ def test_a_new_signature_names_the_release_and_an_old_one_is_not_credited_to_it(
 
 
 def test_a_file_that_is_only_added_to_does_not_claim_to_be_converted():
-    stored = yaml.safe_load(insert_signature(OLD_FILE.read_bytes(), signed_again()))
+    stored = yaml.safe_load(updated_file(OLD_FILE.read_bytes(), signed_again()))
     assert "advisor_version" not in stored
     assert stored["signed"][-1]["advisor_version"] == __version__

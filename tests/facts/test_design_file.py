@@ -11,7 +11,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from facts.design import Design, Entity, Link, same_name
-from facts.design_file import IncrementalWriter, load, parse, with_signature, write
+from facts.design_file import IncrementalWriter, load, parse, write
+from facts.design_file_update import updated_file
 from facts.hosts.memory import problem_if_vm_memory_exceeds_host
 from facts.question_bank import NO_LIMIT, UNKNOWN, Question, Value, questions
 from facts.sections.machines import HEADING, Machine
@@ -232,7 +233,7 @@ def test_a_file_is_written_the_same_with_and_without_libyaml(
         ),
     ]
     written = [write(one) for one in designs]
-    monkeypatch.setattr("facts.design_file._FAST_DUMPER", yaml.BaseDumper)
+    monkeypatch.setattr("facts.files.yaml_writing._FAST_DUMPER", yaml.BaseDumper)
     for design, text in zip(designs, written, strict=True):
         assert write(design) == text, design
 
@@ -285,20 +286,20 @@ def test_a_signature_is_added_at_the_end_and_leaves_the_file_as_it_was(line_brea
     design = parse(content).design
     assert design is not None
     once = replace(design, signed=(SIGNATURE,))
-    signed = with_signature(content, once)
+    signed = updated_file(content, once)
     assert signed.startswith(content)
     assert parse(signed).design == once
-    again = with_signature(signed, replace(design, signed=(SIGNATURE, SIGNATURE)))
+    again = updated_file(signed, replace(design, signed=(SIGNATURE, SIGNATURE)))
     assert again.startswith(signed)
     assert again.count(b"signed:") == 1
 
 
-def test_what_cannot_be_added_to_is_written_anew() -> None:
+def test_a_signature_is_added_to_an_empty_list_at_the_top() -> None:
     content = ("signed: []\n" + small()).encode("utf-16")
     design = parse(content).design
     assert design is not None
     once = replace(design, signed=(SIGNATURE,))
-    assert parse(with_signature(content, once)).design == once
+    assert parse(updated_file(content, once)).design == once
 
 
 def test_what_is_wrong_with_a_signature_is_told_with_its_place() -> None:

@@ -121,14 +121,27 @@ def row(rng, number):
     )
 
 
-@pytest.mark.parametrize("seed", range(12))
-def test_a_design_with_a_log_is_saved_whole(seed):
-    rng = Random(seed)
-    rows = [row(rng, number) for number in rng.sample(range(1, 9), 4)]
+def without_contradiction(entry, reply):
+    if not entry.outcome:
+        return entry, reply
+    agreed = {"outcome": DecisionOutcome.AGREED, "recommended": "cure", "agreement": "followed"}
+    if reply.choice:
+        reply = replace(reply, answer="accepted", choice="cure")
+    return replace(entry, choice="cure", **agreed), reply
+
+
+def design_with_log(rng, rows):
     replies = {entry.id: reply for entry, reply in rows if not reply.is_blank}
     replies["method-0a1b2c3d"] = Reply(remark=text(rng))
     words = CustomerInput(replies=replies, log=tuple(entry for entry, _ in rows))
-    design = Design(own_words=words)
+    return Design(own_words=words)
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_design_with_a_log_is_saved_whole(seed):
+    rng = Random(seed)
+    rows = [without_contradiction(*row(rng, number)) for number in rng.sample(range(1, 9), 4)]
+    design = design_with_log(rng, rows)
 
     saved = write(design)
     loaded = parse(saved)
@@ -136,3 +149,10 @@ def test_a_design_with_a_log_is_saved_whole(seed):
     assert not loaded.problems
     assert loaded.design == design
     assert write(loaded.design) == IncrementalWriter().write(design) == saved
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_rows_that_contradict_themselves_are_saved_as_they_were_written(seed):
+    rng = Random(seed)
+    saved = write(design_with_log(rng, [row(rng, number) for number in range(1, 5)]))
+    assert write(parse(saved).design) == saved

@@ -2,8 +2,8 @@
 
 import pytest
 
-from facts.design_file import parse, write
-from facts.files.design_comments import with_comments_of_old_text
+from facts.design_file import parse
+from facts.design_file_update import updated_file
 from facts.inventory.reading import read
 from tests.support.inputs.workbooks import workbook
 
@@ -48,9 +48,9 @@ def test_no_suggestion_turns_an_rto_into_an_rpo(written, suggested):
 
 def test_a_comment_on_an_rto_stays_with_its_value():
     old = design("tolerated:\n    rto: 1 min  # by contract")
-    new = with_comments_of_old_text(old, write(parse(old).design))
-    (line,) = (line for line in new.splitlines() if "outage: 1 min" in line)
-    assert line.endswith("# by contract")
+    relaxed = old.replace("1 min", "5 min")
+    new = updated_file(old.encode(), parse(relaxed).design).decode()
+    assert "    rto: 5 min  # by contract\n" in new
 
 
 @pytest.mark.parametrize("key", ["growth", "daily_change", "volume_reserve"])

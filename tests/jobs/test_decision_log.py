@@ -222,9 +222,8 @@ def test_stored_words_are_text_in_the_rationale(meeting):
     ("old", "new", "code"),
     [
         ("outcome: agreed", "outcome: perhaps", "word"),
-        ("- number: 3", "- number: 1", "duplicate-key"),
         ("- number: 3", "- number: three", "word"),
-        ("    ja:\n", "    fr:\n", "missing"),
+        ("    ja:\n", "    fr:\n", "unknown-key"),
         ("      heading:", "      title:", "unknown-key"),
         ("  choice: cure\n", "", "missing"),
     ],

@@ -20,6 +20,15 @@ def test_a_file_with_an_interval_of_zero_opens_with_a_notice():
     assert any("is treated as not specified" in plain(warning.value) for warning in at.warning)
 
 
+@pytest.mark.sweep
+def test_a_fault_in_the_log_is_shown_when_the_file_opens():
+    text = ZERO + "log:\n- {id: a, number: 1, about: {matter: memory, sites: [Leeds]}}\n"
+    at = opened("ja", answers=False)
+    uploaded(at, text.encode())
+    assert design_of(at) == parse(text).design
+    assert any("Leeds は設計に存在しない" in plain(warning.value) for warning in at.warning)
+
+
 def test_a_draft_has_the_notice_too():
     draft = draft_format.read(json.dumps({"file": ZERO, "unanswered": []}))
     assert draft.design == parse(ZERO).design

@@ -83,6 +83,7 @@ values:
   prices: {en: "`CODE: price` ([codes](sizing-and-order.md#prices))", ja: "`コード: 単価` ([コード](sizing-and-order.md#prices))"}
   background: {en: "text, at most 4,000 characters; each line is a paragraph", ja: "文字列 (4,000 文字以内。1 行が 1 段落)"}
   findings: {en: "a list of up to 100, each with `id`, `issue`, `recommendation` and `priority` ([details](rationale.md#your-own-findings))", ja: "リスト (100 件以内)。各項目に `id`、`issue`、`recommendation`、`priority` を記述します ([詳細 (英語)](rationale.md#your-own-findings))"}
+  removed: {en: "`{sites: [names], workloads: [names]}`; the advisor writes it", ja: "`{sites: [名前], workloads: [名前]}`。保存時に記録されます"}
   released: {en: 1 to 100, ja: 1～100}
   log: {en: "a list; the app and `advise.py choose` write it ([details](rationale.md#decisions))", ja: "リスト。アプリと `advise.py choose` が自動で記録します ([詳細 (英語)](rationale.md#decisions))"}
   reasons: {en: "`ID: {remark: text}`; the app writes it ([details](rationale.md#your-own-words))", ja: "`ID: {remark: 文字列}`。アプリが記録します ([詳細 (英語)](rationale.md#your-own-words))"}
@@ -137,6 +138,7 @@ meanings:
   together: {en: "Its affinity rules, separated by semicolons; VMs of one rule are not taken for a pair", ja: "アフィニティ ルールの名前 (セミコロン区切り)。ルールが同じ仮想マシンは、ペアとは見なしません"}
   background: {en: Background of the project, ja: プロジェクトの背景}
   findings: {en: Findings that you add yourself, ja: 設計者が追加する指摘事項}
+  removed: {en: The deleted sites and workloads that the log still names, ja: 削除済みで、決定の記録に名前が残っているサイトとワークロード}
   released: {en: "The signed version whose architecture no longer applies, because you adopted another", ja: 別の構成案を採用したため、構成の固定を解除した署名版の番号}
   log: {en: "The numbered findings, with what the customer read and decided", ja: 番号付きの指摘事項と、判断時の記載内容および決定}
   reasons: {en: Your reasons for the chosen methods, ja: 方式の選定理由}

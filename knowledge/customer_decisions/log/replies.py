@@ -232,7 +232,8 @@ def _successor(
     if row.progress is Progress.SUPERSEDED:
         ids = ids_of_replacing_choices(words, row.reply)
         later = (other.number for other in rows if other.is_made and other.entry.id in ids)
-        return row.superseded_by or min(later, default=0)
+        is_listed = any(other.number == row.superseded_by != row.number for other in rows)
+        return row.superseded_by if is_listed else min(later, default=0)
     if row.progress is not Progress.LAPSED:
         return 0
     others = [other for other in rows if other.is_open or other.progress.holds]

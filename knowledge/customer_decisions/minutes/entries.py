@@ -6,7 +6,7 @@ from collections.abc import Container, Mapping, Sequence
 from dataclasses import replace
 
 from facts.sections.chosen_answers import ChosenAnswer
-from facts.sections.decision_log import DecisionOutcome, LogEntry
+from facts.sections.decision_log import OUTCOME_OF_CONDITION, DecisionOutcome, LogEntry
 from facts.sections.own_words import ACCEPTED, CustomerInput, Reply, id_from_topic_and_facts
 from knowledge.advice import Advice
 from knowledge.customer_decisions.asking.named_choices import choices_of
@@ -17,7 +17,7 @@ from knowledge.customer_decisions.log.progress import is_lasting_denial, keeps_r
 from knowledge.customer_decisions.log.replies import NumberedDecision
 from knowledge.customer_decisions.summary.findings import PlanFinding, findings_of
 from knowledge.customer_decisions.summary.priorities import priority_of_decision
-from knowledge.estate.assessment.answered_conditions import ADD, ASSUME, CONFIRM, DENY, KEEP_DENIED
+from knowledge.estate.assessment.answered_conditions import ADD, DENY
 from knowledge.fixes.model import (
     ACCEPT,
     CURED_TOPICS,
@@ -26,13 +26,6 @@ from knowledge.fixes.model import (
     DesignProblem,
 )
 from knowledge.tables.choices import trades_by_topic
-
-_OUTCOME_OF_CONDITION = {
-    CONFIRM: DecisionOutcome.CONFIRMED,
-    DENY: DecisionOutcome.DENIED,
-    KEEP_DENIED: DecisionOutcome.DENIED,
-    ASSUME: DecisionOutcome.ASSUMED,
-}
 
 
 def is_on_condition(decision: CustomerDecision) -> bool:
@@ -73,8 +66,8 @@ def _outcome(
     choice: CustomerChoice,
     advised: CustomerChoice,
 ) -> DecisionOutcome:
-    if is_on_condition(decision) and choice.id in _OUTCOME_OF_CONDITION:
-        return _OUTCOME_OF_CONDITION[choice.id]
+    if is_on_condition(decision) and choice.id in OUTCOME_OF_CONDITION:
+        return OUTCOME_OF_CONDITION[choice.id]
     if isinstance(decision, DesignProblem | Unanswered) and choice.is_current:
         if finding and finding.is_built:
             return DecisionOutcome.REQUEST_KEPT
@@ -98,7 +91,7 @@ def entry_from_reply(row: NumberedDecision) -> LogEntry:
     is_agreed, choice = row.reply.answer == ACCEPTED, row.reply.choice
     if is_on_condition(row.decision) and choice != ADD:
         by_answer = DecisionOutcome.CONFIRMED if is_agreed else DecisionOutcome.DENIED
-        outcome = _OUTCOME_OF_CONDITION.get(choice, by_answer)
+        outcome = OUTCOME_OF_CONDITION.get(choice, by_answer)
     elif is_agreed:
         outcome = DecisionOutcome.RISK_ACCEPTED if choice == ACCEPT else DecisionOutcome.AGREED
     else:
@@ -145,7 +138,7 @@ def words_with_entries(
             replace(entries[row.number], id=row.id),
             words.replies.get(stored[row.number]),
         )
-        if _is_outgrown(row, decided_now):
+        if _is_outgrown(row, decided_now) and not entry.superseded_by:
             entry = replace(entry, superseded_by=row.superseded_by)
             reply = Reply(remark=row.reply.remark)
         log[row.number] = entry

@@ -92,7 +92,7 @@ stage.reading: {en: reading the input, ja: 入力を読み込み中}
 stage.judging: {en: evaluating the design, ja: 設計を判定中}
 stage.searching: {en: trying other settings, ja: 回答の組み合わせを探索中}
 stage.rendering: {en: preparing the output, ja: 出力を作成中}
-rewritten: {en: "The signature could not be inserted into this layout, so the file was written anew as UTF-8, without its comments.", ja: "この書式のファイルには署名を追記できないため、UTF-8 で書き直しました。コメントは引き継がれません。"}
+rewritten: {en: "The change could not be inserted into this layout, so the file was written anew as UTF-8, without its comments.", ja: "この書式のファイルには変更を書き込めないため、UTF-8 で書き直しました。コメントは引き継がれません。"}
 no-such-workload:
   en: "The design has no workload “{found}”. Did you mean {expected}?"
   ja: "この設計に「{found}」というワークロードはありません。候補: {expected}"
