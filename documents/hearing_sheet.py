@@ -7,7 +7,8 @@ from itertools import filterfalse
 
 from documents.questions.vsphere_words import vsphere_terms_table
 from documents.writing.markdown import escape, heading, join_blocks, prose, table
-from facts.design import Design
+from facts import dependencies
+from facts.design import Design, Entity
 from facts.made_up_names import in_language
 from facts.planned.edits import design_with_todays_values
 from facts.question_bank import (
@@ -50,7 +51,13 @@ def hearing_sheet(language: str, design: Design | None = None) -> str:
             )
             for link in design.links
         ],
-        "workload": [(escape(workload.name), workload.answers) for workload in design.workloads],
+        "workload": [
+            (
+                escape(in_language(workload.name, language)),
+                _shown_answers(design, workload, language),
+            )
+            for workload in design.workloads
+        ],
     }
     blocks = [
         heading(1, phrase("documents.sheet.title", language)),
@@ -76,6 +83,13 @@ def _column_headings(language: str, *columns: str) -> list[str]:
 
 def _title_with_design_file_key(title: str, key: str, language: str) -> str:
     return phrase("documents.sheet.question", language, title=title, key=f"`{key}`")
+
+
+def _shown_answers(design: Design, workload: Entity, language: str) -> Mapping[str, Value]:
+    if (text := workload.answers.get(dependencies.QUESTION)) is None:
+        return workload.answers
+    shown = dependencies.depends_on_in_language(design, str(text), language)
+    return {**workload.answers, dependencies.QUESTION: shown}
 
 
 def _question_tables_without_networks(

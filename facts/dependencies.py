@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from facts.design import Design, Entity, same_name
 from facts.environments import TESTING, environment_of
+from facts.made_up_names import MadeUpName, in_language
 
 QUESTION = "depends_on"
 UNKNOWN_NAME, CYCLE = "no-such-workload", "dependency-cycle"
@@ -41,6 +42,21 @@ def join_depends_on_names(names: Iterable[str]) -> str:
         '"{}"'.format(name.replace('"', '""')) if re.search('[,、，"]', name) else name
         for name in names
     )
+
+
+def depends_on_in_language(design: Design, text: str, language: str) -> str:
+    """Return a ``depends_on`` answer with the made-up names in it as a reader sees them."""
+
+    def shown(name: str) -> str:
+        try:
+            stored = design.workload(name).name
+        except KeyError:
+            return name
+        return in_language(stored, language) if isinstance(stored, MadeUpName) else name
+
+    names = split_depends_on_names(text)
+    translated = list(map(shown, names))
+    return text if translated == names else join_depends_on_names(translated)
 
 
 def resolve_dependencies(workloads: Sequence[Entity]) -> Dependencies:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from facts.made_up_names import joined_name, spellings
+from facts.made_up_names import MadeUpName, joined_name, spellings
 from facts.question_bank import Value
 from facts.sections.left_out import LeftOut
 from facts.sections.machines import Machine
@@ -35,7 +35,8 @@ class Entity:
     ``generated_name`` is the name that the advisor made up, and ``imported_name`` the one that an
     import made from the system of the machines. Any other is the user's.
     ``named_after`` is the site whose name was added to those of a copied workload and its machines.
-    ``role_name`` is the name that a workload got from its role, such as "File server 2".
+    ``role_name`` is the name that a workload got from its role, such as "File server 2", or the
+    "Workload 1" that it got without one. Readers see it in their language.
     ``assumed`` are the presets of a tier that nobody has confirmed; they are among the answers.
     ``typical_size`` says that a workload's sizes came with its role.
     ``today`` has the present value, or None, of each answer that is planned (``facts.planned``).
@@ -103,9 +104,11 @@ class Entity:
     def renamed_in(self, design: Design, name: str) -> Entity:
         """Return the entity under this name, so that the design's signatures still cover it."""
         if name == self.name:
-            return replace(self, name=name)  # a made-up name has been typed
+            is_typed = isinstance(self.name, MadeUpName) and not isinstance(name, MadeUpName)
+            return replace(self, name=name, role_name="" if is_typed else self.role_name)
         former_name = (self.former_name or self.name) if design.signed else ""
-        return replace(self, name=name, former_name=former_name)
+        role_name = "" if self.has_role_name else self.role_name
+        return replace(self, name=name, former_name=former_name, role_name=role_name)
 
     def named_by_advisor(self, name: str) -> Entity:
         """Return a copy with this name, marked as made up by the advisor."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TypeVar, cast
@@ -12,9 +13,11 @@ from facts.made_up_names import (
     SITE_KINDS,
     TIER_KINDS,
     MadeUpName,
+    has_translation,
     kind_of_name,
     spellings,
 )
+from facts.twin_names import name_with_site_suffix, name_without_site_suffix
 
 _T = TypeVar("_T")
 
@@ -51,23 +54,54 @@ def marks_to_store(design: Design) -> dict[tuple[str, str], str]:
 def with_consistent_marks(design: Design) -> Design:
     """Return the design with each reference to a site or tier marked as that name is.
 
-    A made-up name loses its mark if its translation is the name of another site or tier.
+    A made-up name loses its mark if its translation is the name of another site or tier. The
+    name of a workload is made up as long as it is the one that came with its role.
     """
     names = {(group, entity.name): entity.name for group, entity in _sites_and_tiers(design)}
     for (group, _), name in names.items():
         others = (other for kind, other in names if kind == group and other != name)
         if isinstance(name, MadeUpName) and any(spellings(name) & spellings(x) for x in others):
             names[group, name] = str.__str__(name)
-    return _with_marks(design, lambda group, name: names.get((group, name), name))
+    design = _with_marks(design, lambda group, name: names.get((group, name), name))
+    return _with_role_names_marked(design)
+
+
+def _with_role_names_marked(design: Design) -> Design:
+    sites = {site.name: site.name for site in design.sites}
+    names = {workload.name: _marked_name(workload, sites) for workload in design.workloads}
+    bearers = Counter(spelling for name in names.values() for spelling in spellings(name))
+
+    def marked(workload: Entity) -> Entity:
+        name = names[workload.name]
+        if any(bearers[spelling] > 1 for spelling in spellings(name)):
+            name = str.__str__(name)
+        is_same = type(name) is type(workload.name) and spellings(name) == spellings(workload.name)
+        return workload if is_same else replace(workload, name=name)
+
+    return _changed(design, workloads=_each(design.workloads, marked))
+
+
+def _marked_name(workload: Entity, sites: Mapping[str, str]) -> str:
+    name, site = str.__str__(workload.name), workload.named_after
+    role = name_without_site_suffix(name, site)
+    if not (workload.has_role_name and has_translation(role)):
+        return name
+    if role == name:
+        return MadeUpName(name)
+    return name_with_site_suffix(MadeUpName(role), sites.get(site, site))
 
 
 def is_any_name_marked_otherwise(one: Design, other: Design) -> bool:
     """Return whether a name is made up in one design and typed in the other, which == ignores."""
-    kinds = {(group, entity.name): type(entity.name) for group, entity in _sites_and_tiers(one)}
-    return any(
-        kinds.get((group, entity.name), type(entity.name)) is not type(entity.name)
-        for group, entity in _sites_and_tiers(other)
+    was, now = (
+        {
+            (group, entity.name): type(entity.name)
+            for group in ("sites", "tiers", "workloads")
+            for entity in getattr(design, group)
+        }
+        for design in (one, other)
     )
+    return any(was.get(key, kind) is not kind for key, kind in now.items())
 
 
 def _sites_and_tiers(design: Design) -> list[tuple[str, Entity]]:

@@ -59,6 +59,7 @@ class Product:
 
     name: Mapping[str, str]
     size: tuple[int, ...]
+    role: Mapping[str, str] = field(default_factory=dict)
     deployments: tuple[str, ...] = ()
     traits: frozenset[Trait] = frozenset()
     balanced_deployment: str | None = None
@@ -113,6 +114,8 @@ def _check_product_keys_and_types(entry: Mapping[str, Any]) -> None:
     for key, parts in (("name", ("en", "ja")), ("size", _SIZES)):
         if not isinstance(entry.get(key), dict) or set(entry[key]) != set(parts):
             raise ValueError(f"{key} takes {', '.join(parts)}")
+    if "role" in entry and set(entry["role"]) != {"en", "ja"}:
+        raise ValueError("role takes en, ja")
     for key in _LISTS:
         if not isinstance(entry.get(key, []), list):
             raise ValueError(f"{key} takes a list")
@@ -127,6 +130,7 @@ def _check_product_keys_and_types(entry: Mapping[str, Any]) -> None:
 def _product_from_table_entry(entry: Mapping[str, Any]) -> Product:
     return Product(
         name=entry["name"],
+        role=entry.get("role", entry["name"]),
         size=tuple(entry["size"][key] for key in _SIZES),
         deployments=tuple(entry.get("deployments", ())),
         traits=frozenset(map(Trait, entry.get("traits", ()))),

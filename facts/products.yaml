@@ -1,6 +1,8 @@
 # The products, in the order in which they are offered. What a vendor supports stands with its
 # sources in knowledge/tables/product_support*.yaml. Only name and size are required.
 #
+# role                 what a new VM is called, if not by the product's name. Stored designs are
+#                      translated by these words, so do not reword them
 # size                 what a new VM starts with, in GB: our judgement, not a vendor's sizing
 # deployments          words of the question deployment, which is not asked without them
 # traits               see Trait in products.py
@@ -17,6 +19,7 @@
 
 sql-server:
   name: {en: Microsoft SQL Server, ja: Microsoft SQL Server}
+  role: {en: SQL Server, ja: SQL Server}
   size: {processors: 4, memory: 32, disk_gb: 300}
   deployments: [standalone, fci, ag, ag-asynchronous, ag-read-scale, mirroring, log-shipping, replication, vendor]
   traits: [database, transaction-log, own-data, licensed-by-core, on-linux, availability-groups, cluster-software, clusters-on-a-share]
@@ -32,6 +35,7 @@ sql-server:
 
 exchange:
   name: {en: Microsoft Exchange Server, ja: Microsoft Exchange Server}
+  role: {en: Exchange Server, ja: Exchange Server}
   size: {processors: 8, memory: 128, disk_gb: 1000}
   deployments: [standalone, dag]
   traits: [transaction-log, availability-groups]
@@ -42,6 +46,7 @@ exchange:
 
 ad-domain-controller:
   name: {en: Active Directory domain controller, ja: Active Directory ドメイン コントローラー}
+  role: {en: Domain controller, ja: ドメイン コントローラー}
   size: {processors: 2, memory: 4, disk_gb: 80}
   deployments: [standalone, multi-master]
   traits: [windows-role, directory, infrastructure]
@@ -50,6 +55,7 @@ ad-domain-controller:
 
 print-server:
   name: {en: Windows print server, ja: Windows プリント サーバー}
+  role: {en: Print server, ja: プリント サーバー}
   size: {processors: 2, memory: 4, disk_gb: 100}
   traits: [own-data, windows-role, clusters-without-deployment]
   name_parts: [prn, prt, print, printer]
@@ -57,6 +63,7 @@ print-server:
 
 dns-server:
   name: {en: Windows DNS server, ja: Windows DNS サーバー}
+  role: {en: DNS server, ja: DNS サーバー}
   size: {processors: 2, memory: 4, disk_gb: 80}
   deployments: [standalone, multi-master]
   traits: [windows-role, directory, infrastructure]
@@ -65,6 +72,7 @@ dns-server:
 
 dhcp-server:
   name: {en: Windows DHCP server, ja: Windows DHCP サーバー}
+  role: {en: DHCP server, ja: DHCP サーバー}
   size: {processors: 2, memory: 4, disk_gb: 80}
   deployments: [standalone, clustered, pool, dhcp-failover, vendor]
   traits: [windows-role, cluster-software, infrastructure, leases]
@@ -73,6 +81,7 @@ dhcp-server:
 
 file-server:
   name: {en: File server for users, ja: ユーザー用ファイル サーバー}
+  role: {en: File server, ja: ファイル サーバー}
   size: {processors: 2, memory: 8, disk_gb: 500}
   deployments: [standalone, clustered, scale-out, multi-master, vendor]
   traits: [own-data, windows-role, cluster-software]
@@ -81,12 +90,14 @@ file-server:
 
 application-file-server:
   name: {en: File server for application data, ja: アプリケーション データ用ファイル サーバー}
+  role: {en: Application file server, ja: アプリケーション用ファイル サーバー}
   size: {processors: 4, memory: 16, disk_gb: 1000}
   deployments: [standalone, clustered, scale-out, vendor]
   traits: [own-data, windows-role, cluster-software]
 
 web-server:
   name: {en: Web server (IIS), ja: Web サーバー (IIS)}
+  role: {en: Web server, ja: Web サーバー}
   size: {processors: 2, memory: 8, disk_gb: 100}
   deployments: [standalone, farm, vendor]
   traits: [windows-role, cluster-software, may-be-stateless]
@@ -96,6 +107,7 @@ web-server:
 
 remote-desktop-broker:
   name: {en: Remote Desktop Connection Broker, ja: リモート デスクトップ接続ブローカー}
+  role: {en: RD Connection Broker, ja: RD 接続ブローカー}
   size: {processors: 4, memory: 8, disk_gb: 100}
   deployments: [standalone, clustered, pool]
   traits: [windows-role]
@@ -105,6 +117,7 @@ remote-desktop-broker:
 
 remote-desktop-session-host:
   name: {en: Remote Desktop Session Host, ja: リモート デスクトップ セッション ホスト}
+  role: {en: RD Session Host, ja: RD セッション ホスト}
   size: {processors: 8, memory: 32, disk_gb: 200}
   deployments: [standalone, pool]
   traits: [windows-role]
@@ -113,6 +126,7 @@ remote-desktop-session-host:
 
 message-queuing:
   name: {en: Message Queuing (MSMQ) or DTC, ja: メッセージ キュー (MSMQ) または DTC}
+  role: {en: Message Queuing, ja: メッセージ キュー}
   size: {processors: 2, memory: 8, disk_gb: 100}
   deployments: [standalone, clustered]
   traits: [own-data, windows-role]
@@ -121,6 +135,7 @@ message-queuing:
 
 sharepoint:
   name: {en: Microsoft SharePoint Server, ja: Microsoft SharePoint Server}
+  role: {en: SharePoint Server, ja: SharePoint Server}
   size: {processors: 4, memory: 24, disk_gb: 200}
   deployments: [standalone, farm]
   balanced_deployment: farm
@@ -129,6 +144,7 @@ sharepoint:
 
 skype-for-business:
   name: {en: Skype for Business Server or Lync Server, ja: Skype for Business Server または Lync Server}
+  role: {en: Skype for Business Server, ja: Skype for Business Server}
   size: {processors: 12, memory: 64, disk_gb: 300}
   deployments: [standalone, pool]
   balanced_deployment: pool
@@ -138,6 +154,7 @@ skype-for-business:
 
 operations-manager:
   name: {en: System Center Operations Manager, ja: System Center Operations Manager}
+  role: {en: Operations Manager, ja: Operations Manager}
   size: {processors: 4, memory: 16, disk_gb: 100}
   deployments: [standalone, pool]
   name_parts: [scom]
@@ -145,6 +162,7 @@ operations-manager:
 
 virtual-machine-manager:
   name: {en: System Center Virtual Machine Manager (VMM), ja: System Center Virtual Machine Manager (VMM)}
+  role: {en: Virtual Machine Manager, ja: Virtual Machine Manager}
   size: {processors: 8, memory: 16, disk_gb: 200}
   deployments: [standalone, clustered]
   name_parts: [scvmm, vmm]
@@ -152,6 +170,7 @@ virtual-machine-manager:
 
 configuration-manager:
   name: {en: Microsoft Configuration Manager, ja: Microsoft Configuration Manager}
+  role: {en: Configuration Manager, ja: Configuration Manager}
   size: {processors: 8, memory: 16, disk_gb: 500}
   deployments: [standalone, passive-server]
   least_members: {passive-server: *pair}
@@ -160,6 +179,7 @@ configuration-manager:
 
 dynamics:
   name: {en: Microsoft Dynamics, ja: Microsoft Dynamics}
+  role: {en: Dynamics, ja: Dynamics}
   size: {processors: 4, memory: 16, disk_gb: 150}
   deployments: [standalone, farm]
   balanced_deployment: farm
@@ -177,6 +197,7 @@ oracle-database:
 
 other:
   name: {en: Another application, ja: その他のアプリケーション}
+  role: {en: Application server, ja: 業務サーバー}
   size: {processors: 2, memory: 8, disk_gb: 100}
   deployments: [standalone, multi-master, vendor]
   traits: [own-data, third-party, clusters-without-deployment, may-be-stateless]

@@ -10,7 +10,7 @@ from typing import Literal
 from urllib.parse import quote
 
 from facts import visible_text
-from facts.made_up_names import MadeUpName
+from facts.made_up_names import MadeUpName, with_typed_part_changed
 
 _BREAKS = re.compile(r"[ \t\n\r\f\v\x1c-\x1f\x85\u2028\u2029]+")
 _MARKUP = re.compile(r"[\\`*_\[\]|~$#!{}]")
@@ -28,14 +28,15 @@ def visible_single_line(text: str) -> str:
     Line breaks, tabs and runs of spaces become one space.
     """
     if isinstance(text, MadeUpName):
-        return text
+        return with_typed_part_changed(text, visible_single_line)
     return visible_text.spell_out_invisible_characters(_BREAKS.sub(" ", text).strip())
 
 
 def escape(text: str) -> str:
     """Return Markdown that shows exactly this untrusted text, at any position in a line."""
     if isinstance(text, MadeUpName):
-        return text  # It has no markup, and the sentence or table that takes it translates it.
+        # Our words have no markup, and the sentence or table that takes them translates them.
+        return with_typed_part_changed(text, escape)
     return _escape_html_and_line_start(
         _ADDRESS.sub(_ESCAPED, _MARKUP.sub(_ESCAPED, visible_single_line(text)))
     )

@@ -10,6 +10,7 @@ from pathlib import Path
 from facts.files.own_yaml import read_bundled_yaml
 from facts.made_up_names import in_language
 from facts.once import Once
+from facts.products import products_by_id
 
 LANGUAGES = ("ja", "en")
 LANGUAGE_NAMES = {"ja": "日本語", "en": "English"}
@@ -28,9 +29,9 @@ def wording_catalogue() -> Mapping[str, Mapping[str, str]]:
 
     A key begins with the name of its file, or of its folder if the file is in a subfolder. The keys
     of ``labels`` and ``notes`` have no prefix. The name and the remedy of an entry get keys of
-    their own, as in ``key.name``.
+    their own, as in ``key.name``. The table of products supplies the names of the roles.
     """
-    entries: dict[str, Mapping[str, str]] = {}
+    entries = {f"screens.role.{key}": product.role for key, product in products_by_id().items()}
     for path in sorted(_FOLDER.rglob("*.yaml")):
         area = path.parent.name if path.parent != _FOLDER else path.stem
         prefix = f"{area}." if area not in ("labels", "notes") else ""

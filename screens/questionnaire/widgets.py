@@ -55,7 +55,7 @@ from screens.session.design_edits import (
 from screens.streamlit_support import refused_entries
 from screens.streamlit_support.controlled import set_widget_value
 from screens.streamlit_support.entry_field import show_entry_field
-from screens.streamlit_support.escape_markdown import escaped, in_small_letters
+from screens.streamlit_support.escape_markdown import escaped, in_small_letters, name_labels
 from screens.streamlit_support.language import current_language, ui_text
 
 _MAX_BUTTONS = 3
@@ -263,10 +263,11 @@ def _show_unknown_checkbox(
 def _show_dependency_multiselect(place: Place, question: Question, key: str) -> None:
     design, name = state.design(), place.names[0]
     set_widget_value(key, dependencies.resolve_dependencies(design.workloads)[0].get(name, []))
+    labels = name_labels(dependency_choices_without_cycle(design, name))
     st.multiselect(
         escaped(question.title[current_language()]),
-        dependency_choices_without_cycle(design, name),
-        format_func=spell_out_invisible_characters,
+        list(labels),
+        format_func=labels.__getitem__,
         placeholder=ui_text("screens.providers.none"),
         filter_mode="contains",
         key=key,

@@ -6,11 +6,11 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import combinations
 
-from facts.design import Design, Entity, Link, same_name
+from facts.design import Design, Entity, Link
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.design_file import Problem, parse, write
 from facts.inventory.scope import with_machines_recorded_as_left_out
-from facts.made_up_names import derived_name, made_up_name, spellings
+from facts.made_up_names import derived_name, made_up_name, made_up_workload_name, spellings
 from facts.planned.edits import design_with_still_valid_plans_restored, design_with_todays_values
 from facts.planned.values import (
     Owner,
@@ -22,7 +22,7 @@ from facts.planned.values import (
 from facts.question_bank import UNKNOWN, Question, Value, by_id, questions
 from facts.scalars import MAX_NAME_LENGTH, ScalarProblem, validated_name
 from knowledge.search.changes import Point, design_with_changes, with_edited_answers
-from knowledge.text.catalogue import LANGUAGES, phrase
+from knowledge.text.catalogue import LANGUAGES
 from screens.session.dependency_edits import rename_or_remove_workloads
 from screens.session.twin_edits import with_site_name_updated_in_copied_names
 
@@ -53,8 +53,8 @@ _MAX_DIGITS = 9
 def blank_design(language: str) -> Design:
     """Return a design with one site and one workload, and no answers."""
     site = made_up_name("site", language, 1)
-    workload = phrase("screens.new-workload", language, number=1)
-    return Design(sites=(Entity(site),), workloads=(Entity(workload, {"site": site}),))
+    name = made_up_workload_name(None, language)
+    return Design(sites=(Entity(site),), workloads=(Entity(name, {"site": site}, role_name=name),))
 
 
 def is_blank_design(design: Design) -> bool:
@@ -207,9 +207,9 @@ def with_new_workload(design: Design, language: str) -> Design:
     if len(design.workloads) >= MAX_WORKLOADS:
         return design
     name = name_numbered_if_taken(
-        phrase("screens.new-workload", language, number=len(design.workloads) + 1), design.workloads
+        made_up_workload_name(None, language, len(design.workloads) + 1), design.workloads
     )
-    new = Entity(name, {"site": design.sites[0].name})
+    new = Entity(name, {"site": design.sites[0].name}, role_name=name)
     return replace(design, workloads=(*design.workloads, new))
 
 
@@ -221,7 +221,7 @@ def with_copies_of_workload(design: Design, like: str, count: int) -> Design:
     """
     original = design.workload(like)
     fitting = max(0, min(count, MAX_WORKLOADS - len(design.workloads)))
-    taken = {same_name(workload.name) for workload in design.workloads}
+    taken = {spelling for workload in design.workloads for spelling in spellings(workload.name)}
     copies = tuple(
         Entity(
             name,

@@ -189,7 +189,7 @@ def _storage_instructions_for_browser(pending: PendingImport | None = None) -> d
     return {
         "text": text,
         "slot": slot if text else str(st.session_state.get(_DAMAGED_SLOT, "")),
-        "name": draft_display_name(design) if text else "",
+        "name": draft_display_name(design, current_language()) if text else "",
         "clear": state.last_clearing_token(),
         "take": str(st.session_state.get(_WANTED, "")),
     }

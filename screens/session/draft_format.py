@@ -9,6 +9,7 @@ from typing import Any
 
 from facts.design import Design
 from facts.design_file import Problem, parse, recover_design_from_other_version, write
+from facts.made_up_names import in_language
 from facts.question_bank import questions
 from screens.session.design_edits import (
     is_blank_design,
@@ -94,7 +95,9 @@ def _without_filled_in_answers(design: Design, unanswered: Collection[tuple[str,
     return with_todays_answers_changed(design, changes)
 
 
-def draft_display_name(design: Design) -> str:
+def draft_display_name(design: Design, language: str) -> str:
     """Return a draft's name for the list: the project name, or else the first two workloads."""
     project = str(design.answers.get("project", ""))
-    return project or ", ".join(workload.name for workload in design.workloads[:2])
+    return project or ", ".join(
+        in_language(workload.name, language) for workload in design.workloads[:2]
+    )

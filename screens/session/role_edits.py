@@ -9,11 +9,11 @@ from dataclasses import replace
 
 from facts import tiers
 from facts.design import Design, Entity
+from facts.made_up_names import made_up_workload_name
 from facts.pairs import SHARES_LOAD, SHARING_DEPLOYMENTS, is_single_pair_or_has_no_pairs
 from facts.products import product_named_by_answer
 from facts.question_bank import PROPOSE, Value
 from knowledge.tables.typical_sizes import QUESTIONS, TYPICAL, size_questions_still_at_preset
-from knowledge.text.catalogue import first_existing_phrase
 from screens.session.design_edits import (
     Place,
     blank_design,
@@ -47,20 +47,12 @@ def with_new_workload_for_product(
         answers[tiers.QUESTION] = tier.name
     for placeholder in filter(is_placeholder_workload, design.workloads):
         design = without_site_or_workload(design, Place("workload", (placeholder.name,)))
-    name = name_numbered_if_taken(_default_workload_name(product, language), design.workloads)
+    name = name_numbered_if_taken(made_up_workload_name(product, language), design.workloads)
     added = Entity(name, answers, role_name=name, typical_size=True)
     extended = replace(design, sites=sites, workloads=(*design.workloads, added))
     if design.workloads:
         return tiers.copy_tier_objectives_to_workloads(extended)
     return with_untiered_workloads_in_middle_tier(extended, language)
-
-
-def _default_workload_name(product: str, language: str) -> str:
-    """Return a new workload's name: the product's name, unless the wording has a shorter one."""
-    return (
-        first_existing_phrase([f"screens.role.{product}"], language)
-        or product_named_by_answer(product).name[language]
-    )
 
 
 def with_workload_product_changed(
@@ -87,7 +79,7 @@ def with_workload_product_changed(
     new_name = name
     if workload.has_role_name:
         new_name = name_numbered_if_taken(
-            _default_workload_name(product, language), design.workloads
+            made_up_workload_name(product, language), design.workloads
         )
         resized = replace(resized, role_name=new_name)
     workloads = (resized if other.name == name else other for other in design.workloads)

@@ -11,7 +11,6 @@ import streamlit as st
 from facts.design import Design
 from facts.products import Trait, has_trait
 from facts.tiers import may_require_restore
-from facts.visible_text import spell_out_invisible_characters
 from knowledge.estate.blueprint.backup import (
     HOST_TIME,
     INTERVAL,
@@ -30,7 +29,7 @@ from screens.session import selection, state
 from screens.session.design_edits import Place, with_todays_answers_changed
 from screens.steps.fields import PLAIN, show_applicable_fields_in_grid, show_question_field
 from screens.streamlit_support.controlled import show_controlled_choice_widget
-from screens.streamlit_support.escape_markdown import escaped, in_small_letters
+from screens.streamlit_support.escape_markdown import escaped, in_small_letters, name_labels
 from screens.streamlit_support.language import current_language, ui_text
 
 _COLUMNS = 3
@@ -94,7 +93,7 @@ def _show_backup_server_picker(design: Design) -> None:
     show_controlled_choice_widget(
         st.multiselect,
         ui_text("screens.backup.servers"),
-        {workload.name: spell_out_invisible_characters(workload.name) for workload in workloads},
+        name_labels(workload.name for workload in workloads),
         f"backup-servers-{current_language()}",
         stated,
         partial(_commit_backup_server_selection, stated),

@@ -9,6 +9,7 @@ import streamlit as st
 
 from facts.design import Entity
 from facts.design_builder import MAX_WORKLOADS
+from facts.made_up_names import spellings
 from facts.question_bank import UNKNOWN, by_id
 from facts.visible_text import normalise_for_comparison
 from knowledge.briefing.grouping import group_by_key
@@ -148,7 +149,7 @@ def _show_search_box_and_filter_workloads(workloads: list[Entity]) -> list[Entit
     def matches(workload: Entity) -> bool:
         texts = (f"{vm.name} {vm.purpose} {vm.group}" for vm in workload.machines)
         text = normalise_for_comparison(
-            " ".join((workload.name, str(workload.answers.get("site", "")), *texts))
+            " ".join((*spellings(workload.name), str(workload.answers.get("site", "")), *texts))
         )
         return all(word in text for word in words)
 

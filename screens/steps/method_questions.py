@@ -7,7 +7,6 @@ from functools import partial
 
 import streamlit as st
 
-from facts.visible_text import spell_out_invisible_characters
 from knowledge.search.methods.questions import (
     NEEDS,
     SHARED_DISKS,
@@ -25,6 +24,7 @@ from screens.session.design_edits import (
     with_todays_answers_changed,
 )
 from screens.streamlit_support.controlled import show_controlled_choice_widget
+from screens.streamlit_support.escape_markdown import name_labels
 from screens.streamlit_support.language import current_language, ui_text
 
 
@@ -59,7 +59,7 @@ def _show_picker_of_systems_with_need(question: str, names: Sequence[str]) -> No
     show_controlled_choice_widget(
         st.multiselect,
         ui_text(f"screens.deciding.{question}"),
-        {name: spell_out_invisible_characters(name) for name in names},
+        name_labels(names),
         f"deciding-{question}-{current_language()}",
         stated,
         partial(_commit_systems_with_need, question, stated),

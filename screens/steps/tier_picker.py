@@ -23,7 +23,7 @@ from screens.session.tier_edits import (
     machine_count,
     move_selection_to_tier,
 )
-from screens.streamlit_support.escape_markdown import escaped, in_small_letters
+from screens.streamlit_support.escape_markdown import escaped, in_small_letters, shown_name
 from screens.streamlit_support.language import current_language, ui_text
 
 _SELECTED, _SEARCH, _MESSAGES = "tier-machines", "tier-search", "tier-messages"
@@ -157,7 +157,7 @@ def _picker_options_by_label(design: Design) -> dict[str, Selection]:
     options: dict[str, Selection] = {}
     for name, (owner, index) in choices:
         # The browser's filter ignores case, but not the width of characters.
-        label = spell_out_invisible_characters(unicodedata.normalize("NFKC", name))
+        label = spell_out_invisible_characters(unicodedata.normalize("NFKC", shown_name(name)))
         while label in options:
             label += f" ({spell_out_invisible_characters(owner)}, {(index or 0) + 1})"
         options[label] = (owner, index)

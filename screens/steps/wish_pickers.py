@@ -10,13 +10,13 @@ from typing import Any
 import streamlit as st
 
 from facts.planned.values import answers_of_today
-from facts.visible_text import spell_out_invisible_characters
 from knowledge.briefing.request_outcomes import GUEST_LAYER, SECOND_COPY
 from screens.questionnaire.questionnaire import resolved_answers_at_place
 from screens.session import selection, state
 from screens.session.design_edits import Place, with_todays_answers_changed
 from screens.steps.request_notes import show_outcomes_of_method_requests
 from screens.streamlit_support.controlled import show_controlled_choice_widget
+from screens.streamlit_support.escape_markdown import name_labels
 from screens.streamlit_support.language import current_language, ui_text
 
 
@@ -68,7 +68,7 @@ def show_system_picker(site: Place, wish: Wish, label: str, **options: Any) -> t
     show_controlled_choice_widget(
         st.multiselect,
         label,
-        {workload.name: spell_out_invisible_characters(workload.name) for workload in workloads},
+        name_labels(workload.name for workload in workloads),
         f"{selection.widget_key(site)}\n{wish.name}\n{current_language()}",
         stated,
         partial(_commit_selection, wish, stated),

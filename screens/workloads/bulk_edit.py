@@ -10,12 +10,12 @@ from facts import dependencies
 from facts.design import same_name
 from facts.inventory.scope import with_machines_recorded_as_left_out
 from facts.question_bank import Question, by_id
-from facts.visible_text import spell_out_invisible_characters
 from screens.questionnaire.typed_answers import KINDS
 from screens.session import state
 from screens.session.dependency_edits import format_depends_on_answer, rename_or_remove_workloads
 from screens.streamlit_support import refused_entries
 from screens.streamlit_support.entry_field import show_entry_field
+from screens.streamlit_support.escape_markdown import name_labels
 from screens.streamlit_support.language import current_language, ui_text
 from screens.streamlit_support.lazy_expander import show_lazy_expander
 from screens.workloads.cells import (
@@ -40,10 +40,13 @@ def show_bulk_edit_expander() -> None:
         return
     with part:
         names = [workload.name for workload in state.design().workloads]
+        # The browser knows a selection by its labels, which change with the language.
+        chosen = set(st.session_state.get(_WORKLOADS, ()))
+        st.session_state[_WORKLOADS] = [name for name in names if name in chosen]
         st.multiselect(
             ui_text("screens.workloads.several-which"),
             names,
-            format_func=spell_out_invisible_characters,
+            format_func=name_labels(names).__getitem__,
             filter_mode="contains",
             key=_WORKLOADS,
             placeholder=ui_text("screens.workloads.form-placeholder"),
@@ -63,7 +66,7 @@ def show_bulk_edit_expander() -> None:
             right.multiselect(
                 ui_text("screens.workloads.several-answer"),
                 names,
-                format_func=spell_out_invisible_characters,
+                format_func=name_labels(names).__getitem__,
                 placeholder=ui_text("screens.providers.none"),
                 filter_mode="contains",
                 key=_answer_widget_key(question),

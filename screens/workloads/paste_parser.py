@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 
 from facts.design import Design, same_name
+from facts.made_up_names import spellings
 from facts.migration.workbooks import replace_machine_with_vm
 from facts.problems import Problem
 from facts.question_bank import by_id
@@ -266,6 +267,8 @@ def _apply_valid_lines(
 ) -> tuple[Design, tuple[Line, ...]]:
     """Return the design with all valid lines applied, and the lines with their outcomes."""
     first: dict[str, int] = {}
+    names = {key: each.name for each in design.workloads for key in spellings(each.name)}
+    lines = [replace(line, name=names.get(same_name(line.name), line.name)) for line in lines]
     marked = list(lines)
     for number, line in enumerate(lines):
         twin = lines[first.setdefault(same_name(line.name), number)] if line.name else line

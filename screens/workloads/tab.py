@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import streamlit as st
 
-from facts.visible_text import spell_out_invisible_characters
 from screens.common.native_features import can_show_tables_else_warn
 from screens.session import open_tab, selection, state
 from screens.session.design_edits import Place
 from screens.streamlit_support.download import show_download
+from screens.streamlit_support.escape_markdown import name_labels
 from screens.streamlit_support.language import current_language, ui_text
 from screens.workloads import bulk_edit, grid, paste
 from screens.workloads.paste_parser import workloads_as_csv
@@ -23,11 +23,12 @@ def show_workloads_screen() -> None:
         grid.show_workload_grid()
     bulk_edit.show_bulk_edit_expander()
     with st.container(horizontal=True, vertical_alignment="bottom"):
+        labels = name_labels(workload.name for workload in state.design().workloads)
         st.selectbox(
             ui_text("screens.workloads.form"),
-            [workload.name for workload in state.design().workloads],
+            list(labels),
             index=None,
-            format_func=spell_out_invisible_characters,
+            format_func=labels.__getitem__,
             placeholder=ui_text("screens.workloads.form-placeholder"),
             key=_FORM,
             on_change=_open_sidebar_for_chosen_workload,

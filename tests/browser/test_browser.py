@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import expect
 
 from facts.design_file import parse
+from facts.made_up_names import made_up_workload_name
 from facts.question_bank import by_id
 from knowledge.text.catalogue import phrase
 from screens.why.ending import DECISIONS, NOTES, REQUIREMENTS
@@ -52,7 +53,7 @@ def test_from_a_blank_page_to_the_report(open_page: OpenPage, language: str) -> 
     assert b"\r" not in content
     headline = {"ja": "基本設計書", "en": "High-availability design"}[language]
     assert headline in report.splitlines()[0]
-    assert phrase("screens.new-workload", language, number=1) in report
+    assert made_up_workload_name(None, language, 1) in report
     assert page.locator("html").get_attribute("lang") == language
 
 

@@ -7,7 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from facts.made_up_names import made_up_name
+from facts.made_up_names import made_up_name, made_up_workload_name
 from facts.question_bank import Question, by_id
 from knowledge.reasoning.advisor import advise
 from knowledge.search.what_if.open_questions import find_open_questions
@@ -95,7 +95,7 @@ class Hand:
         return Place("site", (made_up_name("site", self.language, 1),))
 
     def workload(self, number: int = 1) -> Place:
-        return Place("workload", (phrase("screens.new-workload", self.language, number=number),))
+        return Place("workload", (made_up_workload_name(None, self.language, number),))
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)

@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from facts.made_up_names import made_up_workload_name
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tests.support.browser.draft_of import NAME, draft_of, draft_with, drafts_in, file_of, until
@@ -219,9 +220,7 @@ def test_an_earlier_draft_is_listed_and_can_be_opened(open_page: OpenPage) -> No
     assert len(drafts_in(page)) == 2, "an example does not take the place of what was answered"
     opened = popover(page, "open", "en")
     expect(opened).to_contain_text(phrase("screens.drafts-others", "en"))
-    of_mine = opened.get_by_role("button").filter(
-        has_text=phrase("screens.new-workload", "en", number=1)
-    )
+    of_mine = opened.get_by_role("button").filter(has_text=made_up_workload_name(None, "en", 1))
     of_mine.click()
     opened.wait_for(state="detached")
     assert shows(page, HOSTS["en"], "7")

@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 from benchmarks.harness.servers import free_port
 from documents.handover.files import FILES, HEARING
 from facts.design_file import write
+from facts.made_up_names import made_up_workload_name
 from facts.question_bank import by_id
 from knowledge.text.catalogue import LANGUAGES, phrase
 from screens.session.design_edits import blank_design
@@ -52,7 +53,7 @@ def test_the_first_page_of_a_server_fills_its_fields(contexts: NewContext) -> No
         settle(page)
         fields = page.get_by_test_id("stSidebar").locator("[class*=-name] input").all()
         shown = [one.input_value() for one in fields]
-        assert shown == ["Site 1", phrase("screens.new-workload", "en", number=1)]
+        assert shown == ["Site 1", made_up_workload_name(None, "en", 1)]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
@@ -61,7 +62,7 @@ def test_by_answering(open_page: OpenPage, language: str) -> None:
     welcome(page)
     answer_the_three(page, language)
     advice(page)
-    name = phrase("screens.new-workload", language, number=1)
+    name = made_up_workload_name(None, language, 1)
     expect(outcomes(page, language)).to_contain_text(name)
 
 

@@ -22,7 +22,7 @@ from screens.session.branch_edits import with_empty_branch_added
 from screens.session.design_edits import Place, with_site_or_workload_renamed
 from screens.session.open_tab import TABS
 from screens.workloads.cells import format_answer_as_cell, parse_cell_as_answer
-from tests.support.screens.screen_driver import design_of, opened, plain, show_tab
+from tests.support.screens.screen_driver import design_of, opened, show_tab, texts_on
 
 BEGUN_IN_ENGLISH = """schema: 1
 tiers:
@@ -130,16 +130,6 @@ def test_scripts_and_the_questionnaire_keep_the_stored_names():
         design.links,
     )
     assert names_in(read.design, "ja")[:2] == ["サイト 1", "災害対策サイト"]
-
-
-def texts_on(at):
-    for node in at._tree:
-        proto = getattr(node, "proto", None)
-        for field in ("label", "body", "placeholder", "help"):
-            yield plain(str(getattr(proto, field, "")))
-        yield from map(str, getattr(proto, "options", ()))
-        if node.type == "text_input":
-            yield node.value or ""
 
 
 @pytest.mark.long_sweep

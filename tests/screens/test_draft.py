@@ -379,8 +379,10 @@ def test_a_list_of_drafts_that_is_none_is_empty(others: object) -> None:
 
 def test_the_name_of_a_draft_is_the_projects_or_the_first_workloads() -> None:
     workloads = tuple(Entity(name) for name in ("W1", "W2", "W3"))
-    assert draft_format.draft_display_name(Design(workloads=workloads)) == "W1, W2"
-    assert draft_format.draft_display_name(Design({"project": "P"}, workloads=workloads)) == "P"
+    assert draft_format.draft_display_name(Design(workloads=workloads), "en") == "W1, W2"
+    assert (
+        draft_format.draft_display_name(Design({"project": "P"}, workloads=workloads), "en") == "P"
+    )
 
 
 def test_a_draft_is_written_anew_only_when_the_design_has_changed(

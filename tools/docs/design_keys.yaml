@@ -109,7 +109,7 @@ meanings:
   assumed: {en: "Preset targets that you have not confirmed; the advisor never drops automatic restart because of them", ja: "未確認の初期値 (この値を理由に自動再起動を省くことはない)"}
   typical_size: {en: "Whether the sizes came with a role, so that those which still have its values are assumptions; if omitted, `yes` only while the name equals `role_name`", ja: "サイズを役割の初期値から設定したかどうか。初期値のままの項目は仮定として扱う (省略時は、名前が `role_name` と同じ場合のみ `yes`)"}
   former_name: {en: "The name by which signed versions recognise it after renaming", ja: "変更前の名前 (署名版との対応付けに使用)"}
-  role_name: {en: "The name that came with a role; unless it was changed, it follows a change of the product", ja: "役割から自動で付けた名前 (変更していなければ、製品を変えると名前も変わる)"}
+  role_name: {en: "The name that came with a role; unless it was changed, it follows a change of the product and is shown in the reader's language", ja: "役割から自動で付けた名前 (変更していなければ、製品や表示言語に合わせて名前も変わる)"}
   generated_name: {en: "The name that the advisor made up; any other name is always shown as typed", ja: "自動で付けた名前 (これと異なる名前は、常に入力どおりに表示)"}
   overrides: {en: Overrides (below), ja: 例外承認 (後述)}
   machines: {en: VMs, ja: 仮想マシン}

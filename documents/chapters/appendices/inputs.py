@@ -9,6 +9,7 @@ from math import inf
 from documents.chapters.caveats.unchecked import ignored_answers_entered_by_user
 from documents.writing.context import Context
 from documents.writing.markdown import Caption, bullets, escape, heading, table
+from facts import dependencies
 from facts.answers import Answer
 from facts.existing import SERVERS
 from facts.kinds.storage_kinds import StorageTrait, storage_kind_ids_with_trait
@@ -99,7 +100,11 @@ def _given_answer_rows(
         for index, ((value, planned), names) in enumerate(ascending):
             label = " " if index else context.question_label(question)
             whom = "" if is_general else format_subjects_of_answer(context, entity, value, names)
-            yield [label, planned or context.formatted_answer(question, value), whom]
+            shown = value
+            if question.id == dependencies.QUESTION:
+                design, language = context.advice.design, context.language
+                shown = dependencies.depends_on_in_language(design, str(value), language)
+            yield [label, planned or context.formatted_answer(question, shown), whom]
 
 
 def format_subjects_of_answer(
@@ -135,7 +140,7 @@ def _belongs_in_answers_table(answer: Answer) -> bool:
     """Return whether the answer is neither free text nor shown in the VM or network table."""
     question = answer.question
     is_elsewhere = question.id in _IN_THE_LIST or network_asked(question)
-    is_free_text = question.kind in ("text", "date") and question.id != "depends_on"
+    is_free_text = question.kind in ("text", "date") and question.id != dependencies.QUESTION
     return not (is_free_text or is_elsewhere)
 
 

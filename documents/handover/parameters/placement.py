@@ -7,6 +7,7 @@ from math import ceil
 
 from documents.handover.build.values import ClusterValues
 from documents.handover.workbooks.spreadsheet import Cell, cell_for_user_text
+from facts.made_up_names import in_language
 from knowledge.briefing.grouping import group_by_key
 from knowledge.estate.blueprint.model import BlueprintVm
 from knowledge.estate.capacity.volume_space import volume_space_needed
@@ -20,7 +21,8 @@ def placement_rows(values: ClusterValues) -> Iterator[list[Cell]]:
     for number, machines in sorted(hosts.items()):
         place = [cell_for_user_text(values.label), Cell(values.host_name_in_drawings(number))]
         for vm in machines:
-            name = cell_for_user_text(vm.name or f"{vm.workload} #{vm.number}")
+            system = in_language(vm.workload, values.context.language)
+            name = cell_for_user_text(vm.name or f"{system} #{vm.number}")
             role = Cell(text(f"handover.machine.{'replica' if vm.is_replica else vm.role}"))
             yield [*place, name, role, *_size_cells([vm]), Cell("")]
         space = volume_space_needed(values.blueprint, values.cluster, machines)

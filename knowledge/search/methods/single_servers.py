@@ -9,6 +9,7 @@ from itertools import count
 from facts import dependencies
 from facts.dependencies import join_depends_on_names, resolve_dependencies
 from facts.design import Design, Entity, same_name
+from facts.made_up_names import derived_name
 from facts.pairs import SHARES_LOAD
 from facts.scalars import MAX_NAME_LENGTH
 from knowledge.search.changes import (
@@ -24,7 +25,10 @@ def split_into_single_servers(design: Design, workload: Entity) -> Iterator[Enti
 
     def server_named(name: str) -> Entity:
         former_name = workload.former_name if name == workload.name else ""
-        return replace(workload, name=name, answers=answers, former_name=former_name)
+        role_name = name if workload.has_role_name else ""
+        return replace(
+            workload, name=name, answers=answers, former_name=former_name, role_name=role_name
+        )
 
     for machine in workload.machines:
         name = next(_claim_unused_names(machine.name or workload.name, taken))
@@ -42,7 +46,7 @@ def _claim_unused_names(stem: str, taken: set[str]) -> Iterator[str]:
         name = stem[: MAX_NAME_LENGTH - len(suffix)].strip() + suffix
         if same_name(name) not in taken:
             taken.add(same_name(name))
-            yield name
+            yield derived_name(stem, name)
 
 
 def with_workload_replaced(design: Design, name: str, parts: tuple[Entity, ...]) -> Design:

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from math import inf
 
+from facts.made_up_names import in_language
 from facts.tiers import QUESTION as TIER
 from facts.visible_text import text_width_in_columns
 from knowledge.briefing.names import (
@@ -171,7 +172,7 @@ def system_names_largest_first(
 def system_label_text(label: Label, language: str) -> str:
     """Return the name of one system, or of a part of it."""
     if not label.part:
-        return label.name
+        return in_language(label.name, language)
     return phrase("machine_sets.part", language, name=label.name, part=label.part)
 
 

@@ -27,22 +27,29 @@ def log_with_new_names(
     A name that is also a term, such as "SQL Server", cannot be told from that term in a finished
     sentence. It stays, and the rows about it get a note with the new name.
     """
-    terms = {old: new for old, new in new_names.items() if _is_also_a_term(old)}
-    names = {name: name for name in other_names if name not in new_names.keys() - terms.keys()}
-    names |= {old: new for old, new in new_names.items() if old not in terms}
+    others = [name for name in other_names if name not in new_names]
+    terms = {
+        spelling
+        for old in new_names
+        for language in LANGUAGES
+        if _is_also_a_term(spelling := in_language(old, language))
+    }
 
     def renamed(entry: LogEntry, language: str) -> RowWords:
         if topic_of_id(entry.id) == AUTHOR_TOPIC:  # like a remark, it stays as it was typed
             return entry.words[language]
         shown = {
-            in_language(old, language): in_language(new, language) for old, new in names.items()
+            spelling: spelling if spelling in terms or old == new else in_language(new, language)
+            for old, new in (*zip(others, others, strict=True), *new_names.items())
+            # Rows that were decided before a kind of name was translated have it as stored.
+            for spelling in (str.__str__(old), in_language(old, language))
         }
         words = with_each_text_changed(entry.words[language], partial(_renamed, shown, language))
         subjects = (*entry.about.sites, *entry.about.workloads)
         notes = (
             LoggedSentence(phrase("findings.renamed", language, old=old, new=new))
-            for old, new in terms.items()
-            if entry.outcome and new in subjects
+            for old, new in new_names.items()
+            if entry.outcome and new in subjects and in_language(old, language) in terms
         )
         return replace(words, notes=(*words.notes, *notes))
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from facts.made_up_names import in_language
 from facts.question_bank import by_id
 from facts.sections.machines import COLUMNS, DETAIL_COLUMNS, WORDS, machine_field_as_cell_text
 from knowledge.briefing.briefing import briefing_of
@@ -107,7 +108,7 @@ def changed_vm_rows(comparison: Comparison, language: str) -> Iterator[tuple[str
     """
     for change in comparison.machines[:MAX_MACHINE_ROWS]:
         vm = change.was_and_now_if_present[-1].machine
-        name = vm.name or f"{change.name}-{vm.number}"
+        name = vm.name or f"{in_language(change.name, language)}-{vm.number}"
         yield (
             name,
             _vm_description_with_differences(change.was, change.now, language),

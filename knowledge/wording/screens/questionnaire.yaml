@@ -1,5 +1,4 @@
 # The questions. What is filled in ({...}) is escaped before.
-new-workload: {en: "Workload {number}", ja: "ワークロード {number}"}
 all-of.site: {en: Sites, ja: サイト}
 links: {en: Connections between sites, ja: サイト間接続}
 choose.site: {en: Answer for site, ja: 回答するサイト}

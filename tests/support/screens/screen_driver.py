@@ -281,3 +281,14 @@ def uploaded(at: AppTest, content: bytes, name: str = "design.yaml") -> None:
     uploader.set_value((name, content, "application/yaml"))
     at.run()
     assert not at.exception
+
+
+def texts_on(at):
+    """Yield every text that the page shows or offers."""
+    for node in at._tree:
+        proto = getattr(node, "proto", None)
+        for field in ("label", "body", "placeholder", "help"):
+            yield plain(str(getattr(proto, field, "")))
+        yield from map(str, getattr(proto, "options", ()))
+        if node.type == "text_input":
+            yield node.value or ""
