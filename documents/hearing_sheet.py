@@ -181,7 +181,7 @@ def _allowed_answers_cell(question: Question, language: str) -> str:
             else []
         )
         if question.kind != "word":
-            limits = {"least": question.least, "most": question.most}
+            limits = {"least": question.smallest, "most": question.most}
             kind = "interval" if question.kind == "duration" and question.least else question.kind
             texts.insert(0, phrase(f"documents.sheet.kind.{kind}", language, **limits))
     if question.may_be_unknown:

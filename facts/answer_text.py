@@ -41,6 +41,8 @@ _WINDOWS_RELEASE = re.compile(
     r"(?:(?:microsoft )?windows ?(?:server ?)?|server ?|ws ?)?([0-9]{4}) ?(r2)?", re.IGNORECASE
 )
 _DIGITS = re.compile(r"[0-9]{1,9}")
+_DECIMAL = re.compile(r"([0-9]{1,9})[.,]([0-9]{1,2}) ?(.*)")
+"""Three decimals are refused, because 2.500 and 2,500 may be thousands."""
 MAX_SECONDS = 3650 * 86400
 """Ten years."""
 UNITS = {
@@ -106,7 +108,7 @@ def parse_answer_text(question: Question, text: str) -> Value:
     if question.kind == "word":
         return _parse_option_answer(question, text)
     if question.kind == "count":
-        return _parse_count_answer(question, text)
+        return _parse_decimal_answer(question, text) or _parse_count_answer(question, text)
     if question.kind == "duration":
         return _parse_duration_answer_seconds(question, text)
     if question.kind == "date":
@@ -141,7 +143,7 @@ def format_answer_for_file(question: Question, value: Value) -> str:
     if isinstance(value, str):
         return value
     if question.kind == "duration" and not (value == NO_LIMIT and question.may_be_left_out):
-        return format_duration_for_file(value)
+        return format_duration_for_file(int(value))
     return next(iter(question.words)) if value == NO_LIMIT else str(value)
 
 
@@ -173,6 +175,17 @@ def parse_with_fixed_months(question: Question, text: str) -> int | None:
         return None
 
 
+def _parse_decimal_answer(question: Question, text: str) -> float | None:
+    """Return an answer such as 2.5 or 2,5; None if it has no decimals, or may have none."""
+    match = _DECIMAL.fullmatch(text) if question.least_fraction else None
+    if match is None or match[3].upper() not in ("", unit_name(question) or "%"):
+        return None
+    amount = float(f"{match[1]}.{match[2]}")
+    if not question.smallest <= amount <= question.most:
+        return None
+    return int(amount) if amount.is_integer() else amount
+
+
 def _parse_count_answer(question: Question, text: str, *, fixed_months: bool = False) -> int:
     if text in question.words:
         return NO_LIMIT
@@ -187,8 +200,13 @@ def _parse_count_answer(question: Question, text: str, *, fixed_months: bool = F
         amount = _parse_time_in_question_unit(question, text, fixed_months=fixed_months)
     if amount is not None and question.least <= amount <= question.most:
         return amount
-    bounds = f"{question.least} - {question.most} {unit_name(question)}".strip()
-    raise ScalarProblem("count", ", ".join((bounds, *question.words)))
+    bounds = f"{question.smallest} - {question.most} {unit_name(question)}".strip()
+    raise ScalarProblem(kind_of_number(question), ", ".join((bounds, *question.words)))
+
+
+def kind_of_number(question: Question) -> str:
+    """Return the key under which the numbers that a count accepts are described."""
+    return "decimal" if question.least_fraction else "count"
 
 
 def _parse_time_in_question_unit(

@@ -80,12 +80,12 @@ def products_by_id() -> Mapping[str, Product]:
     return parse_products(read_bundled_yaml(Path(__file__).with_suffix(".yaml")))
 
 
-def product_named_by_answer(answer: str | int | None) -> Product:
+def product_named_by_answer(answer: str | float | None) -> Product:
     """Return the product that an answer names; an unknown product has no traits."""
     return products_by_id().get(str(answer), _UNKNOWN_PRODUCT)
 
 
-def has_trait(answer: str | int | None, trait: Trait) -> bool:
+def has_trait(answer: str | float | None, trait: Trait) -> bool:
     """Return whether the product that an answer names has a trait."""
     return trait in product_named_by_answer(answer).traits
 

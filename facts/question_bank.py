@@ -91,7 +91,7 @@ _FORMERLY_NOT_STATED = ("Not stated", "記入なし")
 """The labels of NOT_STATED that stored workbooks may still have."""
 
 Text = Mapping[str, str]
-Value = str | int
+Value = str | int | float
 _Words = Mapping[str, tuple[str, ...]]
 
 
@@ -109,7 +109,8 @@ class Question:
     answer, so stating the default differs from omitting it. An answer that
     ``counts_unasked`` is used although ``ask_when`` does not hold. A number may be written with
     its ``unit``: ``min``, ``h``, ``d``, ``MB/s``, or one of ``facts.files.sizes``. With ``d``,
-    months and years are read too.
+    months and years are read too. A count with a ``least_fraction`` may have two decimals, and
+    may be as small as that. A whole answer is always an ``int``.
     """
 
     id: str
@@ -132,6 +133,7 @@ class Question:
     counts_unasked: bool = False
     least: int = 0
     most: int = NO_LIMIT
+    least_fraction: float = 0
     change: str = ""
     rare: bool = False
     synonyms: tuple[tuple[str, ...], ...] = ()
@@ -153,6 +155,11 @@ class Question:
     def is_fact(self) -> bool:
         """Whether the answer describes something that exists, not a requirement or preference."""
         return self.states in PARTS
+
+    @property
+    def smallest(self) -> float:
+        """The smallest number that is accepted as an answer."""
+        return self.least_fraction or self.least
 
     @cached_property
     def field(self) -> str:
@@ -196,6 +203,11 @@ class Question:
             elif word not in table.get(str(answers.get(other)), (word,)):
                 outcomes.add("no")
         return "no" if "no" in outcomes else UNKNOWN if UNKNOWN in outcomes else "yes"
+
+
+def stated_figure_or_none(value: Value | None) -> float | None:
+    """Return an answer that may have decimals if it is a stated number, otherwise None."""
+    return value if isinstance(value, int | float) and value != NO_LIMIT else None
 
 
 @cache

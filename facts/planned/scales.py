@@ -49,7 +49,7 @@ def is_at_least(question: str, value: Value | None, other: Value | None) -> bool
     if question in GROUP_SIZES:
         sizes, goals = (parse_group_sizes(question, text) for text in (value, other))
         return all(size_of_group(sizes, group) >= goal for group, goal in goals.items())
-    if isinstance(value, int) and isinstance(other, int):
+    if isinstance(value, int | float) and isinstance(other, int | float):
         is_more = value < other if question in _TIMES else value > other
         return is_more and NO_LIMIT not in (value, other)
     return any(

@@ -55,6 +55,7 @@
   states: workload
   kind: count
   least: 1
+  least_fraction: 0.1
   most: 100
   unknown: false
   words: *not_stated

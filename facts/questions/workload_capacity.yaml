@@ -29,6 +29,7 @@
   kind: count
   unit: GiB
   least: 1
+  least_fraction: 0.1
   most: 999999
   words: *not_stated
   default: not-stated

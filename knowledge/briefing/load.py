@@ -140,7 +140,7 @@ def lacks_spare_host_after_failover(briefing: Briefing, cluster: Cluster) -> boo
     return stopping.isdisjoint(whole.shortages) and not stopping.isdisjoint(reduced.shortages)
 
 
-def specified_daily_changes(briefing: Briefing) -> set[int | None]:
+def specified_daily_changes(briefing: Briefing) -> set[float | None]:
     """Return the percentages that the user gave for what links carry; None is a figure in GB."""
     links = *briefing.assessment.lines, *azure_replication_links(briefing.blueprint)
     workloads = briefing.blueprint.workloads

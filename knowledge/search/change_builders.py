@@ -60,7 +60,7 @@ def _changes_raising_cluster_plan_figure(cluster: Cluster, key: str, value: int)
 
 def larger_figure_or_plan(question: str, first: Value, second: Value) -> Value:
     """Return the larger of two numbers, or for two texts on clusters the larger of each figure."""
-    if isinstance(first, int):
+    if not isinstance(first, str):
         return max(first, int(second))
     if question in GROUP_SIZES:
         return larger_group_sizes(*(parse_group_sizes(question, text) for text in (first, second)))

@@ -81,7 +81,7 @@ class Effect:
     spares_dependants: bool = False
     wished: str = ""
     asks: str = ""
-    cure: tuple[tuple[str, str | int], ...] = ()
+    cure: tuple[tuple[str, str | float], ...] = ()
     figures: tuple[str, ...] = ()
     fallback: str = ""
 

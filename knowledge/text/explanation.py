@@ -120,12 +120,13 @@ def answer_text(question: Question, value: Value, language: str) -> str:
             else in_language(value, language)
         )
     if question.kind == "duration":
-        return duration_text(value, language)
+        return duration_text(int(value), language)
     if value == NO_LIMIT:
         if question.may_be_left_out:
             return question.words[NOT_STATED][language]
         return phrase("value.as-needed", language)
-    return disk_space.format_disk_space(value) if question.unit == disk_space.UNIT else f"{value:,}"
+    is_space = question.unit == disk_space.UNIT
+    return disk_space.format_disk_space(int(value)) if is_space else f"{value:,}"
 
 
 def product_release_name(question: str, value: Value, product: str, language: str) -> str:

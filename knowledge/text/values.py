@@ -25,7 +25,7 @@ _Run = tuple[Value, ...]
 def answer_text_quoted_unless_number(question: Question, value: Value, language: str) -> str:
     """Return one answer as text: a choice in quotation marks, a number with its unit."""
     text = answer_text(question, value, language)
-    plain = isinstance(value, int) and not (value == NO_LIMIT and question.words)
+    plain = isinstance(value, int | float) and not (value == NO_LIMIT and question.words)
     return text if plain else in_quotation_marks(text, language)
 
 
@@ -66,7 +66,7 @@ def _group_into_consecutive_runs(values: Sequence[Value], order: Sequence[Value]
     """
 
     def is_in_range(value: Value) -> bool:
-        return value in values and (isinstance(value, int) or is_release(value))
+        return value in values and (not isinstance(value, str) or is_release(value))
 
     for in_range, run in groupby(order, is_in_range):
         if in_range:
@@ -109,7 +109,7 @@ def _numeric_alternatives_text(
 
 def is_finite_number(value: object) -> bool:
     """Return whether an answer is a number other than "no limit"."""
-    return isinstance(value, int) and value != NO_LIMIT
+    return isinstance(value, int | float) and value != NO_LIMIT
 
 
 def _number_range_text(question: Question, run: _Run, every: Sequence[int], language: str) -> str:

@@ -89,8 +89,8 @@ def _usual_answers_by_text(question: Question) -> dict[str, Value]:
 
 def _without_words_of_design_file(question: Question, problem: Problem) -> Problem:
     """Return the problem without words such as ``not-stated``, which only a file needs."""
-    if problem.code == "count":
-        bounds = f"{question.least} - {question.most} {unit_name(question)}"
+    if problem.code in ("count", "decimal"):
+        bounds = f"{question.smallest} - {question.most} {unit_name(question)}"
         return replace(problem, expected=bounds.strip())
     if problem.code == "duration":
         examples = "retentions" if question.unit else "durations"

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import cache, lru_cache
 
-from facts.answer_text import parse_answer_text
+from facts.answer_text import kind_of_number, parse_answer_text
 from facts.design import same_name
 from facts.files import sizes
 from facts.made_up_names import in_language, spellings
@@ -133,7 +133,7 @@ def accepted_cell_entries(
         return [*_example_durations(question, language), *unknown]
     if question.kind == "count":
         return [
-            f"{question.least} - {question.most}",
+            f"{question.smallest} - {question.most}",
             *_option_labels(question, language),
             *unknown,
         ]
@@ -178,7 +178,7 @@ def _parse_duration(question: Question, plain: str, language: str) -> Value:
         raise ScalarProblem("duration", examples) from None
 
 
-def _parse_count(question: Question, text: str, language: str) -> int:
+def _parse_count(question: Question, text: str, language: str) -> float:
     plain = normalise_for_comparison(text)
     if plain in _option_ids_by_spelling(question.id):
         return NO_LIMIT
@@ -191,9 +191,9 @@ def _parse_count(question: Question, text: str, language: str) -> int:
         if problem.code in sizes.CAUSES:
             raise
         value = UNKNOWN
-    if not isinstance(value, int):
+    if isinstance(value, str):
         offered = accepted_cell_entries(question, language)
-        raise ScalarProblem("count", ", ".join(offered))
+        raise ScalarProblem(kind_of_number(question), ", ".join(offered))
     return value
 
 

@@ -105,7 +105,7 @@ class _Page:
             return text
         values = [self._choice(question, word) for word in question.words]
         if question.kind == "count":
-            values.insert(0, self._word("range", least=question.least, most=question.most))
+            values.insert(0, self._word("range", least=question.smallest, most=question.most))
         elif question.kind == "duration" and question.least:
             values.insert(0, self._word("interval"))
         elif question.kind != "word":

@@ -95,7 +95,7 @@ def _given_answer_rows(
     for question in questions(entity):
         alike = group_by_key(given.get(question.id, ())).items()
         ascending = sorted(
-            alike, key=lambda group: group[0][0] if isinstance(group[0][0], int) else inf
+            alike, key=lambda group: group[0][0] if isinstance(group[0][0], int | float) else inf
         )
         for index, ((value, planned), names) in enumerate(ascending):
             label = " " if index else context.question_label(question)
@@ -117,7 +117,7 @@ def format_subjects_of_answer(
     whom = context.display_names(names, entity, start=True)
     if entity == "link":  # "A - B and A - C" would run together
         whom = escape(context.join_with_strong_separator(names))
-    is_shared = isinstance(value, int) and entity != "workload" and len(names) > 1
+    is_shared = isinstance(value, int | float) and entity != "workload" and len(names) > 1
     return context.text("load.each", whom=whom) if is_shared else whom
 
 

@@ -129,7 +129,11 @@ class _ParameterWorkbook:
         text = answer_text(answer.question, answer.value, self.language)
         if answer.status == ASSUMED:
             return Cell(self.text("handover.assumed", value=text), MUTED)
-        return Cell(answer.value) if isinstance(answer.value, int) else cell_for_user_text(text)
+        return (
+            Cell(answer.value)
+            if isinstance(answer.value, int | float)
+            else cell_for_user_text(text)
+        )
 
     # --- rows ---
 

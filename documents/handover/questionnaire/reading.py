@@ -38,6 +38,7 @@ from documents.handover.workbooks.filled_workbook import (
     workbook_xml_contains,
 )
 from facts import dependencies, generated_names, tiers
+from facts.answer_text import kind_of_number
 from facts.design import Design, Entity, Link
 from facts.design_builder import MAX_SITES, MAX_WORKLOADS
 from facts.files import sizes
@@ -313,13 +314,14 @@ class _Reader:
                 return None
             language = self.messages.language
             sites = self.site_names if question.kind == "site" else ()
+            kind = {"site": "word", "count": kind_of_number(question)}.get(question.kind)
             expected = self.messages.text(
-                f"handover.hearing.expected.{'word' if question.kind == 'site' else question.kind}",
+                f"handover.hearing.expected.{kind or question.kind}",
                 choices=join_first_words_for_message(
                     (*sites, *choice_values_by_label(question, language))
                 )
                 or "-",
-                least=f"{question.least:,}",
+                least=f"{question.smallest:,}",
                 most=f"{question.most:,}",
                 longest=MAX_TEXT_LENGTH,
             )

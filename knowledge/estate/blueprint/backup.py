@@ -92,7 +92,7 @@ class Backup:
     is_isolated: bool | None = None
     host_s: int | None = None
     """The wait for a host that replaces a standalone one."""
-    changed_percent: int | None = None
+    changed_percent: float | None = None
     is_change_unknown: bool = False
     logs: Mapping[str, LogBackup] = field(default_factory=dict, hash=False)
     store: Ownership | None = None

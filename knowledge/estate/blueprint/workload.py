@@ -121,11 +121,11 @@ class Copy:
     synchronous: bool
     automatic: bool
     interval_s: int
-    changed_gb: int | None
+    changed_gb: float | None
     busy_hours: int | None
     history_hours: int
     certain: bool
-    changed_percent: int | None = None
+    changed_percent: float | None = None
     joins_group: bool = False
 
     @property
@@ -179,10 +179,10 @@ class OffsiteCopy:
     restore_mb_s: int | None = None
     lead_s: int | None = None
     mbps: int | None = None
-    changed_gb: int | None = None
+    changed_gb: float | None = None
     busy_hours: int | None = None
     disks_in_doubt: bool = False
-    changed_percent: int | None = None
+    changed_percent: float | None = None
     backup_interval_s: int = 0
     is_backup_interval_unknown: bool = False
     sent_every_s: int | None = None

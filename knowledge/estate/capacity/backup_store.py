@@ -14,7 +14,7 @@ from math import ceil
 from typing import NamedTuple
 
 from facts.products import Trait, has_trait
-from facts.question_bank import NO_LIMIT, UNKNOWN
+from facts.question_bank import NO_LIMIT, UNKNOWN, stated_figure_or_none
 from knowledge.estate.blueprint.backup import DAY_S, HOUR_S, Backup
 from knowledge.estate.blueprint.model import CHANGE_RATE, Blueprint, Workload
 from knowledge.estate.capacity.replica_changes import HOURS, RANGE, growth_on_assumed_change
@@ -127,9 +127,8 @@ def _daily_mb_to_send(blueprint: Blueprint, workload: Workload) -> tuple[float, 
     return least / growth, grown / growth, grown
 
 
-def _specified_change_gb(blueprint: Blueprint, workload: Workload) -> int | None:
-    changed_gb = blueprint.entities[workload.name].answers.get(CHANGE_RATE)
-    return changed_gb if isinstance(changed_gb, int) and changed_gb != NO_LIMIT else None
+def _specified_change_gb(blueprint: Blueprint, workload: Workload) -> float | None:
+    return stated_figure_or_none(blueprint.entities[workload.name].answers.get(CHANGE_RATE))
 
 
 def store_port_gbps_needed(backup: Backup) -> int | None:

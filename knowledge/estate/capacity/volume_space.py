@@ -62,9 +62,9 @@ def _daily_change_estimator(blueprint: Blueprint, name: str) -> Callable[[Bluepr
     workload = blueprint.vm_owners[name]
     copy = workload.copy or workload.offsite
     if copy and (stated := copy.changed_gb) is not None:
-        return lambda _: stated * GIB
+        return lambda _: round(stated * GIB)
     percent = blueprint.clusters[workload.cluster].changed_percent or figure(RANGE, "most_percent")
-    return lambda vm: round(vm.size.least_disk_gb * GIB) * percent // PERCENT
+    return lambda vm: int(round(vm.size.least_disk_gb * GIB) * percent // PERCENT)
 
 
 def vms_moved_with_disks_for_maintenance(

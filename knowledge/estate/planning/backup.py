@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from facts.answers import Answer
-from facts.question_bank import UNKNOWN
+from facts.question_bank import UNKNOWN, stated_figure_or_none
 from facts.tiers import RESTORE_LIMITS, SURVIVE_CORRUPTION, may_require_restore
 from knowledge.estate.blueprint.backup import (
     DAY_S,
@@ -39,7 +39,7 @@ def build_backup(answers: Mapping[str, Answer]) -> Backup:
         lead_s=stated_amount(LEAD_TIME, HOUR_S) if is_fetched else 0,
         is_isolated={"yes": True, "no": False}.get(str(answers[ISOLATED].value)),
         host_s=stated_amount(HOST_TIME, HOUR_S),
-        changed_percent=stated_amount(DAILY_CHANGE),
+        changed_percent=stated_figure_or_none(answers[DAILY_CHANGE].value),
         is_change_unknown=answers[DAILY_CHANGE].value == UNKNOWN,
         is_interval_inferred=not stated_amount(INTERVAL) and bool(stated_amount(AGE)),
         is_copied={"yes": True, "no": False}.get(str(answers[OFFSITE_BACKUP].value)),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from facts.kinds.copy_kinds import CopyTrait, copy_kind_has_trait
-from facts.question_bank import UNKNOWN
+from facts.question_bank import UNKNOWN, stated_figure_or_none
 from knowledge.decisions import OFFSITE
 from knowledge.estate.blueprint.backup import HOUR_S as HOUR_S
 from knowledge.estate.blueprint.backup import INTERVAL
@@ -58,7 +58,7 @@ def build_offsite_copy(reader: Reader, site: str) -> OffsiteCopy | None:
         kind,
         figure(_INTERVALS, "thirty_seconds_s" if tight else "five_minutes_s"),
         mbps=stated_number_or_none(answers[BANDWIDTH].value),
-        changed_gb=reader.stated_number(CHANGE_RATE),
+        changed_gb=reader.stated_figure(CHANGE_RATE),
         busy_hours=reader.stated_number("second_copy.busy_hours"),
         changed_percent=daily_change_percent(reader, site),
         disks_in_doubt=reader.answer_value(AZURE_DISKS) != "within"
@@ -72,9 +72,9 @@ def must_survive_only_host(blueprint: Blueprint, workload: Workload) -> bool:
     return hosts == [1] and any(need.event is Event.HOST for need in workload.requirements)
 
 
-def daily_change_percent(reader: Reader, site: str) -> int | None:
+def daily_change_percent(reader: Reader, site: str) -> float | None:
     """Return the percentage of disk data that changes in a day, if the site states it."""
-    return stated_number_or_none(resolved_answers_of(reader.advice).sites[site][DAILY_CHANGE].value)
+    return stated_figure_or_none(resolved_answers_of(reader.advice).sites[site][DAILY_CHANGE].value)
 
 
 def _may_exceed_azure_disk_limits(reader: Reader) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from facts.answers import GIVEN, NOT_ASKED, Answer
-from facts.question_bank import NO_LIMIT, UNKNOWN, Value
+from facts.question_bank import NO_LIMIT, UNKNOWN, Value, stated_figure_or_none
 from knowledge.advice import Advice
 from knowledge.estate.blueprint.choices import Firmness, built_choice_for_decision
 from knowledge.estate.blueprint.model import AnswerKey, Origin
@@ -54,6 +54,10 @@ class Reader:
     def stated_number(self, question: str) -> int | None:
         """Return the answer to a question if it is a number, otherwise None."""
         return stated_number_or_none(self.answer_value(question))
+
+    def stated_figure(self, question: str) -> float | None:
+        """Like ``stated_number``, for an answer that may have decimals."""
+        return stated_figure_or_none(self.answer_value(question))
 
     def built_option(self, topic: str, otherwise: str = "nothing") -> str:
         """Return the option that is built for a topic, and record the topic if it is undecided."""

@@ -218,7 +218,7 @@ def _build_second_copy_on_own_hosts(
         synchronous=synchronous,
         automatic=automatic,
         interval_s=_copy_interval_seconds(reader, kind),
-        changed_gb=reader.stated_number(CHANGE_RATE),
+        changed_gb=reader.stated_figure(CHANGE_RATE),
         busy_hours=reader.stated_number("second_copy.busy_hours"),
         history_hours=history if copy_kind_has_trait(kind, CopyTrait.RECOVERY_POINTS) else 0,
         certain="second_copy" not in reader.undecided,

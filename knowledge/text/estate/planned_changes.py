@@ -95,7 +95,7 @@ def sizes_in_gb_if_units_differ(change: PlannedChange) -> tuple[str, str] | None
 def figure_with_unit_or_quoted_choice(question: Question, value: Value, language: str) -> str:
     """Return a figure with its unit, or a choice in quotation marks."""
     text = answer_text(question, value, language)
-    key = f"planned.unit.{question.id}" if isinstance(value, int) else "planned.word"
+    key = f"planned.unit.{question.id}" if isinstance(value, int | float) else "planned.word"
     return first_existing_phrase([key], language, value=text) or text
 
 

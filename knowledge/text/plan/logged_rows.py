@@ -57,7 +57,7 @@ def _present_figure(design: Design, reply: Reply, language: str) -> str:
     owner = owners_by_address(design).get((setting.entity, setting.names))
     value = owner and owner.answers.get(setting.question)
     question = by_id(setting.entity).get(setting.question)
-    if not (question and isinstance(value, int)):
+    if not (question and isinstance(value, int | float)):
         return ""
     figure = figure_with_unit_or_quoted_choice(question, value, language)
     return "" if figure == answer_text(question, value, language) else figure

@@ -234,7 +234,7 @@ class RevisionText(RevisionWording):
                     answer_text_marked_if_not_stated(end, self.language) for end in (was, now)
                 )
                 label = now.question.label[self.language]
-                key = "brief" if isinstance(was.value, int) else "brief.quoted"
+                key = "brief" if isinstance(was.value, int | float) else "brief.quoted"
                 if short := first_existing_phrase(
                     [f"revision.percent.{now.question.id}"], self.language
                 ):

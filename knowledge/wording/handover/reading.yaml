@@ -31,6 +31,7 @@ hearing.not-used: {en: "not used. {cause}", ja: "取り込んでいません。{
 hearing.to-check: {en: "used, but check it. {cause}", ja: "取り込みましたが、確認が必要です。{cause}"}
 hearing.unfit-server: {en: "“{found}” cannot be read as “{label}”. The server was imported without it.", ja: "「{found}」は「{label}」の値として読み取れません。この値を除いてサーバーを取り込みました。"}
 hearing.expected.word: {en: "Choose from: {choices}", ja: "次の中から選択してください: {choices}"}
+hearing.expected.decimal: {en: "Enter a number from {least} to {most}, with at most two decimals.", ja: "{least} から {most} までの数値を、小数第 2 位までで記入してください。"}
 hearing.expected.count: {en: "Enter a whole number from {least} to {most}.", ja: "{least} から {most} までの整数を記入してください。"}
 hearing.expected.duration: {en: "Enter a number with its unit, such as 30 s, 5 min, 4 h or 1 d.", ja: "30 秒、5 分、4 時間、1 日のように、数字と単位で記入してください。"}
 hearing.expected.minutes-or-months: {en: "It can mean minutes or months. Enter {number} min or {number} months.", ja: "分とも月とも読めます。「{number} 分」または「{number} か月」と記入してください。"}

@@ -9,6 +9,7 @@ entry.unusable: {en: Not accepted, ja: この値は使用できません}
 entry.durations: {en: "30 s, 15 min, 1.5 hours or 2 days", ja: "30 秒、15 分、1 時間半、2 日"}
 entry.retentions: {en: "14 days, 6 months or 10 years", ja: "14 日、6 か月、10 年"}
 entry.problem.count: {en: "“{found}” cannot be used. Enter a whole number in the range {expected}.", ja: "「{found}」は使用できません。{expected} の範囲の整数を入力してください。"}
+entry.problem.decimal: {en: "“{found}” cannot be used. Enter a number in the range {expected}, with at most two decimals.", ja: "「{found}」は使用できません。{expected} の範囲の数値を、小数第 2 位までで入力してください。"}
 entry.problem.duration: {en: "“{found}” cannot be used. Enter a time with its unit, such as {expected}.", ja: "「{found}」は使用できません。時間の長さを、単位を付けて入力してください (例: {expected})。"}
 entry.problem.no-target: {en: "Enter a time, or choose “{expected}” from the list.", ja: "時間の長さを入力するか、一覧から「{expected}」を選んでください。"}
 entry.problem.blank-name: {en: Enter a name., ja: 名前を入力してください。}

@@ -325,7 +325,7 @@ class _CopyPlanner:
     def _sites_other_than_home(self, workload: Entity) -> list[Entity]:
         return [site for site in self._design.sites if site.name != _home_site_name(workload)]
 
-    def _link_answers(self, site: str, other: str) -> Mapping[str, str | int]:
+    def _link_answers(self, site: str, other: str) -> Mapping[str, Value]:
         return self._design.link(site, other).answers
 
     def _controllers_for(self, workload: Entity, site: str) -> list[Entity]:
