@@ -19,10 +19,14 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.search.comparison.advices import (
     changed_choices_and_unchanged_count,
     changed_purchases_and_unchanged_count,
+    changed_unmet_checks,
 )
+from knowledge.search.comparison.changed_checks import sort_by_worst_new_status
 from knowledge.search.comparison.edits import Edit, edits_between
 from knowledge.search.comparison.names import Names
 from knowledge.text.briefing.what_happens import status_label
+from knowledge.text.catalogue import phrase
+from knowledge.text.estate.assessment import measure_and_event_text, row_subject_name
 from knowledge.text.estate.order import item_with_quantity_text
 from knowledge.text.explanation import answer_text, decision_label, option_label
 from screens.common.advice_index import Index
@@ -48,7 +52,7 @@ class _Change(NamedTuple):
     edits: Sequence[str] = ()
     effects: Sequence[str] = ()
     reach: Literal["other", "nothing", "verdict"] = "other"
-    """Whether the change has turned the verdict, or has had no effect at all."""
+    """Whether the change has turned the verdict on any requirement, or has had no effect at all."""
 
 
 def show_last_change_button(index: Index) -> None:
@@ -99,9 +103,10 @@ def _describe_change_since(index: Index, design: Design, advice: Advice) -> _Cha
         status_label(briefing_of(compared).overall_status, current_language())
         for compared in (advice, index.advice)
     )
-    if was != now:
-        verdict = ui_text("screens.changes.requirements", was=was, now=now)
-        return _Change(lines, [verdict, *effects], "verdict")
+    verdicts = [ui_text("screens.changes.requirements", was=was, now=now)] if was != now else []
+    verdicts += _changed_requirement_lines(advice, index.advice)
+    if verdicts:
+        return _Change(lines, [*verdicts, *effects], "verdict")
     if effects:
         return _Change(lines, effects)
     return _Change(lines, [ui_text("screens.changes.nothing")], "nothing")
@@ -149,6 +154,24 @@ def _edited_value_text(edit: Edit, value: Value | None) -> str:
     return escaped(
         answer_text(edit.question, value, current_language()) if edit.question else str(value)
     )
+
+
+def _changed_requirement_lines(before: Advice, after: Advice) -> Iterator[str]:
+    """Yield each status that differs, which an overall status that is bad already would hide."""
+    language = current_language()
+    changes = changed_unmet_checks(before, after, Names(before.design, after.design))
+    alike: dict[tuple[str, ...], list[str]] = {}
+    for change in sort_by_worst_new_status(changes):
+        row = change.was_and_now_if_present[-1]
+        statuses = (
+            phrase(f"assessment.status.{end.status}", language) if end else "–"
+            for end in (change.was, change.now)
+        )
+        name = row_subject_name(row, blueprint_of(after if change.now else before), language)
+        alike.setdefault((measure_and_event_text(row, language), *statuses), []).append(name)
+    for (what, was, now), names in alike.items():
+        whom = short_escaped_name_list([*filter(None, names)]) or ui_text("screens.whole")
+        yield ui_text("screens.changes.answer", what=escaped(what), names=whom, was=was, now=now)
 
 
 def _change_effect_lines(before: Advice, after: Advice) -> Iterator[str]:

@@ -42,8 +42,8 @@ _SIZES = {"processors": "processors", "memory": "memory_gb", "disk_gb": "disk_gb
 _WIDTHS = {
     "name": 6,
     "site": 4.2,
-    "product": 9,
-    "sql_edition": 3.2,
+    "product": 8.2,
+    "sql_edition": 4.2,
     "instances": 1.6,
     "processors": 1.6,
     "memory": 2.3,

@@ -60,9 +60,10 @@ LEADS = {
         # 12 that the file states, and members of SQL-ERP, MAIL and AD at the other site
         "en": "15 VMs on host clusters at Yokohama "
         "(4 hosts, Windows Server 2022, iSCSI) "
-        "and Okayama (3 hosts, Windows Server 2022, FC-SAN).",
+        "and Okayama (3 hosts, Windows Server 2022, Fibre Channel SAN).",
         "ja": "仮想マシン 15 台を、Yokohama (ホスト 4 台、Windows Server 2022、iSCSI)、"
-        "Okayama (ホスト 3 台、Windows Server 2022、FC-SAN) のホスト クラスターで運用します。",
+        "Okayama (ホスト 3 台、Windows Server 2022、ファイバー チャネル SAN) "
+        "のホスト クラスターで運用します。",
     },
     "two-workgroup-hosts-2022": {
         "en": "1 VM on standalone hosts at Branch (2 hosts, Windows Server 2022).",
@@ -157,6 +158,21 @@ def test_an_answer_that_turns_nothing_says_so() -> None:
     assert line == "Your edit kept the result"
     assert "(APP): 1 h → 2 h" in listed
     assert "status, methods and order are the same" in listed
+
+
+@pytest.mark.sweep
+def test_a_further_unmet_requirement_changes_a_result_that_was_not_met_before() -> None:
+    design = one_site(APP={"tolerated.outage": 0}, MAIL={"product": "exchange"})
+    requested = answered(
+        design, Place("workload", ("MAIL",)), "wishes.guest_layer", "guest-cluster"
+    )
+    at = opened("en", design)
+    change(at, requested)
+    line, listed = last_change(at)
+    assert line == "Your edit changed the result"
+    assert re.search(r"\(MAIL\): .* → not met", listed)
+    change(at, design)
+    assert re.search(r"\(MAIL\): not met → ", last_change(at)[1])
 
 
 @pytest.mark.sweep

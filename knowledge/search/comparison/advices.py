@@ -36,6 +36,7 @@ SEVERITIES = tuple(Severity)
 _LAYERS = ("guest_layer", "host_layer")
 """Decisions that are compared only through the decision on their pair."""
 _WEIGHT = attrgetter("severity", "status")
+_STATUS = attrgetter("status")
 _ORDERED = attrgetter("count", "price_code", "details", "at_least")
 _FROM_TO = attrgetter("today", "value")
 _T = TypeVar("_T")
@@ -198,6 +199,20 @@ def changed_purchases_and_unchanged_count(
     """Return the items to order that differ, and the number of unchanged items."""
     return _differences_and_unchanged_count(
         _order_items_by_key(before), _order_items_by_key(after), names, _ORDERED, whole=True
+    )
+
+
+def changed_unmet_checks(
+    before: Advice, after: Advice, names: Names
+) -> tuple[Difference[Check], ...]:
+    """Return the requirements whose status differs, unless they are met or absent in both."""
+    differences, _ = _differences_and_unchanged_count(
+        rows_by_key(before, names.sites), rows_by_key(after, {}), names, _STATUS, whole=True
+    )
+    return tuple(
+        difference
+        for difference in differences
+        if not all(row.status.is_met for row in difference.was_and_now_if_present)
     )
 
 

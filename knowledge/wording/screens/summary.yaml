@@ -21,9 +21,9 @@ lead.none.many: *none
 lead.site-with: {en: "{name} ({known})", ja: "{name} ({known})"}
 lead.hosts.one: {en: "1 host", ja: "ホスト 1 台"}
 lead.hosts.many: {en: "{count} hosts", ja: "ホスト{count}台"}
-storage.fc-san: {en: FC-SAN, ja: FC-SAN}
+storage.fc-san: {en: Fibre Channel SAN, ja: ファイバー チャネル SAN}
 storage.iscsi: {en: iSCSI, ja: iSCSI}
 storage.shared-sas: {en: shared SAS, ja: 共有 SAS}
 storage.virtual-san: {en: "virtual SAN", ja: "仮想 SAN"}
 storage.smb3: {en: SMB 3, ja: SMB 3}
-storage.s2d: {en: S2D, ja: S2D}
+storage.s2d: {en: Storage Spaces Direct, ja: 記憶域スペース ダイレクト}
