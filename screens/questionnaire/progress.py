@@ -46,15 +46,11 @@ _MAX_WORKLOADS = 50
 
 @dataclass(frozen=True)
 class PendingQuestion:
-    """An unanswered question and its place; ``kind`` is required, unknown or assumed.
-
-    ``topics`` are the decisions that an answer can change.
-    """
+    """An unanswered question and its place; ``kind`` is required, unknown or assumed."""
 
     kind: str
     place: Place
     question: Question
-    topics: tuple[str, ...] = ()
 
 
 def show_answer_counts(answers: Answers) -> DeltaGenerator:
@@ -198,10 +194,7 @@ def next_question_to_ask(
     position = (places.index(previous) + 1) % len(asked) if previous in places else 0
     if required:
         return PendingQuestion("required", *asked[position])
-    topics = dict.fromkeys(
-        decision.partition("/")[0] for decision in worth_asking[position].decisions
-    )
-    return PendingQuestion(worth_asking[position].status, *asked[position], tuple(topics))
+    return PendingQuestion(worth_asking[position].status, *asked[position])
 
 
 def _count_given_answers(design: Design, answers: Answers) -> int:

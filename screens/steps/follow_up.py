@@ -19,9 +19,9 @@ from knowledge.estate.blueprint.model import DAILY_CHANGE
 from knowledge.search.changes import with_edited_answers
 from knowledge.search.methods.questions import NEEDS, SHARED_DISKS
 from knowledge.search.proposals.open_points import STORAGE, TWO_PLACES, may_be_new_site
-from knowledge.text.explanation import areas
-from knowledge.text.fields import join_with_conjunction
-from screens.common.summary_text import MAX_NAMED, place_title
+from knowledge.search.what_if.settled_questions import is_answered_by_design
+from knowledge.text.catalogue import first_existing_phrase
+from screens.common.summary_text import place_title
 from screens.questionnaire.progress import PendingQuestion, open_questions_most_useful_first
 from screens.questionnaire.questionnaire import resolved_answers_at_place
 from screens.session import ownership_edits, selection, state
@@ -36,7 +36,7 @@ from screens.steps import method_questions
 from screens.steps.existing import BACKUP, SWITCHES
 from screens.steps.fields import show_question_field
 from screens.steps.fixed import DISKS, HOSTS, RESERVES
-from screens.streamlit_support.escape_markdown import escaped, in_small_letters
+from screens.streamlit_support.escape_markdown import escaped, in_small_letters, prose
 from screens.streamlit_support.language import current_language, ui_text
 
 MAX_QUESTIONS = 3
@@ -58,6 +58,8 @@ _SAFE_BY_DEFAULT = ("environment",)
 """Production is assumed, and step 1 asks where an edition suggests a test system."""
 _ASKED_OF_EXISTING_SITES = (SWITCHES, BACKUP)
 _OF_METHODS = (*NEEDS, *SHARED_DISKS)
+NEVER_RANKED = _ASKED_BEFORE + _OF_METHODS + _SAFE_BY_DEFAULT
+"""The beginnings of the questions that are asked here only if a check or the order needs them."""
 _HARDWARE = ("s2d.", "smb3.", "persistent_reservation.", "places.", "host_processors", "adapters")
 """Asked only of existing hosts; for new ones the design specifies it."""
 
@@ -83,21 +85,18 @@ def show_follow_up_questions() -> None:
         st.markdown(ui_text("screens.settle.nothing"))
     for pending in questions:
         about, answer = st.container(border=True).columns([2, 3], vertical_alignment="center")
-        topics = [escaped(area) for area in areas(pending.topics, current_language())]
-        if pending.kind == _PURCHASE:
-            why = ui_text(f"screens.step.why.{pending.question.id}")
-        elif topics:
-            why = ui_text(
-                "screens.settle.can-change",
-                decisions=join_with_conjunction(topics[:MAX_NAMED], current_language(), "and"),
-            )
-        else:
-            why = ui_text("screens.step.needed")
+        why = prose(why_question_matters(pending.question.id, current_language()))
         heading = place_title(pending.place)
         about.markdown(f"**{heading}**  \n{in_small_letters(why)}")
         with answer:
             title = escaped(pending.question.title[current_language()])
             show_question_field(pending.place, pending.question.id, title)
+
+
+def why_question_matters(question: str, language: str) -> str:
+    """Return what depends on an answer. A question without a reason of its own holds up a check."""
+    keys = (f"why.{question}", f"why.{question.partition('.')[0]}", "needed")
+    return first_existing_phrase((f"screens.follow-up.{key}" for key in keys), language)
 
 
 def _design_without_follow_up_answers(design: Design, questions: list[PendingQuestion]) -> Design:
@@ -127,14 +126,19 @@ def _candidate_questions_by_priority(design: Design) -> Iterator[PendingQuestion
         yield PendingQuestion("unknown", place, by_id(key.entity)[key.question])
     for place, question in _questions_affecting_order_list(design):
         asked = resolved_answers_at_place(place)[question].status != NOT_ASKED
-        if asked and question not in todays_answers_at(design, place):
+        if asked and question not in todays_answers_at(design, place) and _is_open(place, question):
             yield PendingQuestion(_PURCHASE, place, by_id(place.entity)[question])
     new_sites = {(site.name,) for site in design.sites if may_be_new_site(site)}
     for pending in open_questions_most_useful_first():
         is_new = pending.place.names in new_sites
-        skipped = _ASKED_BEFORE + (_HARDWARE if is_new else _ASKED_OF_EXISTING_SITES)
-        if not pending.question.id.startswith(skipped + _OF_METHODS + _SAFE_BY_DEFAULT):
+        skipped = _HARDWARE if is_new else _ASKED_OF_EXISTING_SITES
+        question = pending.question.id
+        if not question.startswith(skipped + NEVER_RANKED) and _is_open(pending.place, question):
             yield pending
+
+
+def _is_open(place: Place, question: str) -> bool:
+    return not is_answered_by_design(state.current_advice(), place.answer_address(question))
 
 
 def _questions_affecting_order_list(design: Design) -> Iterator[tuple[Place, str]]:

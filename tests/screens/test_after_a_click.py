@@ -71,6 +71,6 @@ def test_of_many_workloads_the_next_question_is_found_on_demand():
     at.button(key="next-open").click().run()
     assert not at.exception
     question = at.session_state["jumped-to"]
-    assert question.topics
+    assert question.kind != "required"
     assert asking(at, key("en", question.question.id, key_of_place(question.place)))
     assert at.button(key="next-open").label != phrase("screens.progress.seek", "en")

@@ -7,7 +7,6 @@ failures.assumed: {en: "Assuming that: {what}", ja: "前提: {what}"}
 
 settle.nothing: {en: Nothing is left to decide., ja: 未決事項はありません。}
 settle.more: {en: "{count} more", ja: "ほか {count} 件"}
-settle.can-change: {en: "May change: {decisions}", ja: "変わる可能性がある決定事項: {decisions}"}
 
 variants.first: {en: ranked first, ja: 順位は 1 位}
 variants.saves: {en: Saves, ja: 削減できるもの}
