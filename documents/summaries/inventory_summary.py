@@ -18,6 +18,7 @@ from facts.inventory.model import (
     RULES,
     ColumnQuestion,
     Inventory,
+    ListedHost,
     ListedMachine,
     SizeQuestion,
     TablePreview,
@@ -142,17 +143,39 @@ def imported_and_left_out_lines(
         figures=join_phrases_for_table_cell(_resource_total_texts(taken, language), language),
     ).strip()
     if inventory.hosts:
-        yield phrase("inventory.hosts", language, hosts=len(inventory.hosts))
+        hosts = _names_with_rows(inventory.hosts, inventory, language)
+        yield phrase("inventory.hosts", language, **_count_and_names_placeholders(hosts, limit))
     if has_cluster_of_unequal_hosts(inventory.hosts):
         yield phrase("inventory.hosts.unequal", language)
     yield from _measured_load_and_iops_lines(taken, language)
     yield from _vsphere_test_and_desktop_lines(inventory, taken, language, limit)
     omitted = all_excluded_machines(inventory, with_off=with_off)
     for reason in LEFT_OUT:
-        if names := [machine.name for machine in omitted if machine.left_out == reason]:
+        if machines := [machine for machine in omitted if machine.left_out == reason]:
+            names = _names_with_rows(machines, inventory, language)
             yield _left_out_line(reason, names, language, limit)
-    if sheets := [table.sheet or table.file for table in inventory.unread]:
+    if sheets := [
+        table.key if table.corner else table.sheet or table.file for table in inventory.unread
+    ]:
         yield phrase("inventory.unread", language, **_count_and_names_placeholders(sheets, None))
+
+
+def _names_with_rows(
+    listed: Iterable[ListedMachine | ListedHost], inventory: Inventory, language: str
+) -> list[str]:
+    """Return each name with its row, and with its table unless that is the only list."""
+    turned = {table.key for table in inventory.lists if table.turned}
+    only = inventory.lists[0].key if len(inventory.lists) == 1 else None
+    return [
+        phrase(
+            "inventory.in-column" if entry.table in turned else "inventory.in-row",
+            language,
+            name=entry.name,
+            table="" if entry.table == only else f"{entry.table}, ",
+            number=str(entry.line),
+        )
+        for entry in listed
+    ]
 
 
 def _vsphere_test_and_desktop_lines(

@@ -52,6 +52,7 @@ LOSING_ROWS = {
         "quotation",
         "joined-lines",
         "unreachable",
+        "stray-row",
     )
 }
 """Problems because of which machines may be missing."""
@@ -312,6 +313,8 @@ class ListedHost:
     """Whether ``site`` is inferred from the replication, and so depends on the other files."""
     site_guessed: bool = False
     """Whether an update has put the host at a site of the design that does not name it."""
+    table: str = field(default="", compare=False)
+    line: int = field(default=0, compare=False)
 
     @property
     def busy_cores(self) -> float:
@@ -348,6 +351,10 @@ class TablePreview:
     """For each field without a column of its own, the columns from which it is read."""
     notes: int | None = None
     """The column of notes, which the design keeps only if the user makes it the purpose."""
+    corner: str = ""
+    """The first cell, such as A7, if the sheet has several tables."""
+    turned: bool = False
+    """Whether the sheet has a column for each machine, so that its lines are columns."""
 
 
 @dataclass(frozen=True)

@@ -41,6 +41,8 @@ def table_preview(table: Table, layout: Layout) -> TablePreview:
         proposed={field: column.place for field, column in assignable.items()},
         file=table.file,
         sheet=table.tab,
+        corner=table.corner,
+        turned=bool(table.turned),
         disks=tuple(disk.place for disk in layout.disks),
         more_iops=tuple(
             column.place for field, column in layout.columns.items() if field.startswith(MORE_IOPS)

@@ -2,26 +2,29 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from facts.entered_text import forgetting_entered_text
 from facts.files.decoding import MAX_INPUT_BYTES
+from facts.inventory.cells.machine_values import is_like_server_name
 from facts.inventory.columns.headings import (
     HOSTS,
     MACHINES,
     Layout,
     best_effort_machine_layout,
     detect_table_layout,
+    is_surely_list_of_hosts,
     layout_of_list_without_name_heading,
     layout_with_user_columns,
 )
 from facts.inventory.columns.measurement_columns import LOAD
+from facts.inventory.columns.sheet_tables import tables_of_sheet
 from facts.inventory.columns.specifications import with_combined_size_column_split
-from facts.inventory.columns.turned_tables import transposed_if_machines_are_columns
 from facts.inventory.doubts import with_doubts_on_figures
 from facts.inventory.guest_clusters import with_guest_clusters_marked
+from facts.inventory.listed_sites import with_sites_unified_and_filled_in
 from facts.inventory.model import (
     FIRMWARE,
     LOSING_ROWS,
@@ -40,22 +43,32 @@ from facts.inventory.namesakes import (
 )
 from facts.inventory.previews import machine_list_preview, table_preview
 from facts.inventory.readers.hosts import (
+    hosts_named_by_machines,
     read_host_table,
     read_hosts_from_export_script_rows,
     with_loads_from_separate_table,
+    with_named_hosts_left_out,
 )
 from facts.inventory.readers.machine_rows import MAX_ROWS, MachineRows
 from facts.inventory.readers.measurements import with_host_load_shared_among_machines
+from facts.inventory.readers.row_kinds import host_name_without_domain
 from facts.inventory.readers.rows import Row, Rows
 from facts.inventory.readers.shared_disks import count_shared_disks_once
 from facts.inventory.readers.side_tables import SideTables
+from facts.inventory.readers.stray_rows import (
+    StrayRow,
+    rows_of_unknown_machines,
+    stray_row_problems,
+    stray_rows_around_list,
+    stray_rows_of_unread_table,
+)
 from facts.inventory.running_estate import with_hyper_v_replicas_and_sites
 from facts.inventory.tables import RVTOOLS_TABS, Table, read_tables_and_problems
 from facts.inventory.unlikely_sizes import flag_unlikely_sizes_and_build_questions
 from facts.problems import Problem
 from facts.sections.machines import FIGURES, MAX_MACHINES
 from facts.system_language import system_language
-from facts.visible_text import normalise_for_comparison, spell_out_invisible_characters
+from facts.visible_text import spell_out_invisible_characters
 
 _CHECKED_BY_FIELD = {
     "snapshots": "snapshot",
@@ -86,14 +99,25 @@ def read(
         return Inventory(
             problems=(Problem("inventory-too-large", expected=limit, path=files[0][0]),)
         )
-    builder = _InventoryBuilder(mapping or {})
-    # the first listing of a machine wins, and that must not depend on the order of the files
-    for name, content in sorted(files):
-        shown, system = spell_out_invisible_characters(name), language or system_language()
-        for table in read_tables_and_problems(shown, content, encoding=encoding, language=system):
-            builder.add_table_or_problem(table)
-            if builder.has_too_many_machines:
-                return builder.build_inventory()
+
+    def collect(host_lists: Collection[str]) -> _InventoryBuilder:
+        builder = _InventoryBuilder(mapping or {}, host_lists)
+        # the first listing of a machine wins, and that must not depend on the order of the files
+        for name, content in sorted(files):
+            shown, system = spell_out_invisible_characters(name), language or system_language()
+            for sheet in read_tables_and_problems(
+                shown, content, encoding=encoding, language=system
+            ):
+                builder.add_sheet_or_problem(sheet)
+                if builder.has_too_many_machines:
+                    return builder
+        builder.add_deferred_tables()
+        return builder
+
+    builder = collect(())
+    # Only the other tables may show that one lists hosts, and it then has to be read as such.
+    if host_lists := builder.lists_of_named_hosts():
+        builder = collect(host_lists)
     return builder.build_inventory()
 
 
@@ -105,8 +129,14 @@ def read_text(text: str, mapping: ColumnMapping | None = None) -> Inventory:
 class _InventoryBuilder:
     """Collects tables one by one and builds an inventory from them."""
 
-    def __init__(self, mapping: ColumnMapping) -> None:
+    def __init__(self, mapping: ColumnMapping, host_lists: Collection[str]) -> None:
         self.mapping = mapping
+        self.host_lists = host_lists
+        """The tables that list hosts, whatever their headings suggest."""
+        self.named_hosts: set[str] = set()
+        self.strays: dict[str, tuple[Table, list[StrayRow]]] = {}
+        """For each table, the rows that look like machines and are not read."""
+        self.sheet_sums: defaultdict[tuple[str, str], Counter[str]] = defaultdict(Counter)
         self.machines: list[ListedMachine] = []
         self.hosts: list[ListedHost] = []
         self.host_loads: list[ListedHost] = []
@@ -116,12 +146,12 @@ class _InventoryBuilder:
         self.measuring: list[TablePreview] = []
         self.unread: list[TablePreview] = []
         self.other_tabs: list[Problem] = []
-        self.host_tables: list[Table] = []
+        self.host_tables: list[tuple[Table, Layout]] = []
         self.incomplete: list[Rows] = []
         self.unkeyed: list[tuple[Table, Layout]] = []
         """Tables of measurements without a recognised column of names."""
-        self.nameless: dict[str, tuple[Table, Layout]] = {}
-        """For each file, the longest table that lacks only a column of names."""
+        self.nameless: list[tuple[Table, Layout]] = []
+        """The tables that lack only a column of names."""
         self.seen: dict[object, dict[object, set[object]]] = {}
         self.heading_ids: dict[tuple[str, ...], int] = {}
         """A number for each row of headings: only rows under equal ones compare cell by cell."""
@@ -135,20 +165,28 @@ class _InventoryBuilder:
         count = sum(not machine.left_out for machine in self.machines)
         return self.too_many is not None or count > MAX_MACHINES or len(self.machines) > MAX_ROWS
 
-    def add_table_or_problem(self, table: Table | Problem) -> None:
-        """Add a table, or a problem with its file."""
+    def add_sheet_or_problem(self, table: Table | Problem) -> None:
+        """Add the tables of a sheet, or a problem with its file."""
         if isinstance(table, Problem):
             self.problems.append(table)
             return
         self.places[table.file_and_sheet_name] += 1
         if self.places[table.file_and_sheet_name] > 1:  # files of one name from several folders
             table = replace(table, file=f"{table.file} ({self.places[table.file_and_sheet_name]})")
+        for part in tables_of_sheet(table):
+            if self.too_many:
+                return
+            self._add_table(part)
+
+    def _add_table(self, table: Table) -> None:
         other_tab = table.tab in RVTOOLS_TABS - {"vInfo"}
         if other_tab:
             self.other_tabs.append(
                 Problem("inventory-other-tab", 1, 1, "vInfo", table.tab, table.file_and_sheet_name)
             )
-        table, layout = _table_with_detected_layout(transposed_if_machines_are_columns(table))
+        table, layout = _table_with_detected_layout(table)
+        if table.file_and_sheet_name in self.host_lists:
+            layout = detect_table_layout(table, HOSTS) or layout
         if chosen := self.mapping.get(table.file_and_sheet_name):
             layout = layout_with_user_columns(table, chosen)
         if layout is None or chosen == {}:
@@ -158,6 +196,7 @@ class _InventoryBuilder:
         if layout.kind == MACHINES and self._check_for_too_many_rows(table, layout):
             return
         rows = Rows(table, layout)
+        self.strays[table.file_and_sheet_name] = table, stray_rows_around_list(table, layout)
         if layout.kind != MACHINES:
             self._add_host_table_or_side_table(rows)
         elif layout.has_processors_and_memory or (chosen and not layout.has_load_or_iops):
@@ -174,8 +213,11 @@ class _InventoryBuilder:
         ):
             self.host_loads += read_host_table(rows)
         elif layout.kind == HOSTS:
-            self.hosts += read_host_table(rows)
-            self.host_tables.append(table)
+            hosts = [*read_host_table(rows)]
+            self.hosts += hosts
+            if is_surely_list_of_hosts(table, layout):
+                self.named_hosts |= {host_name_without_domain(host.name) for host in hosts}
+            self.host_tables.append((table, layout))
         else:
             self.side_tables.read_side_table(rows)
         self.problems += rows.all_problems()
@@ -197,19 +239,42 @@ class _InventoryBuilder:
         self.unread.append(table_preview(table, partial))
         if _has_measurements_but_no_sizes(partial) and not (skipped or table.hidden):
             self.unkeyed.append((table, partial))
-        longest = self.nameless.get(table.file)
-        if skipped or table.hidden or (longest and len(longest[0].rows) >= len(table.rows)):
+        if skipped or table.hidden:
             return
+        self.strays[table.file_and_sheet_name] = table, stray_rows_of_unread_table(table, partial)
         if layout := layout_of_list_without_name_heading(table):
-            self.nameless[table.file] = table, layout
+            self.nameless.append((table, layout))
+
+    def lists_of_named_hosts(self) -> set[str]:
+        """Return the tables that were read as machines but list only hosts that others name."""
+        marked = with_named_hosts_left_out(self.machines, self.named_hosts)
+        pairs = [*zip(self.machines, marked, strict=True)]
+        named = {vm.table for before, vm in pairs if vm is not before}
+        return named - {vm.table for _, vm in pairs if not vm.left_out} - {*self.mapping}
+
+    def _known_names(self) -> set[str]:
+        names = [vm.name for vm in self.machines] + [host.name for host in self.hosts]
+        groups = {
+            text for vm in self.machines for text in (vm.group, vm.site, vm.cluster, vm.owner)
+        }
+        return {*map(name_without_domain, (*names, *groups))} | self.named_hosts
+
+    def _stray_row_problems(self) -> Iterator[Problem]:
+        """Report what looks like a machine and is not read, unless its columns are asked for."""
+        understood = {table.file for table in self.lists}
+        known = self._known_names()
+        for table, rows in self.strays.values():
+            if table.file in understood:
+                yield from stray_row_problems(table, rows_of_unknown_machines(rows, known))
 
     def build_inventory(self) -> Inventory:
         """Return the inventory, with the details of the side tables added to the machines."""
-        self._add_deferred_tables()
         if self.has_too_many_machines:
             path = self.too_many or (self.lists[-1].key if self.lists else "")
             too_many = Problem("inventory-too-many", expected=f"{MAX_MACHINES:,}", path=path)
             return Inventory(problems=(*self.problems, too_many))
+        self.machines = with_named_hosts_left_out(self.machines, self.named_hosts)
+        self.problems += self._stray_row_problems()
         loaded = with_loads_from_separate_table(self.hosts, self.host_loads)
         listed, hosts = with_hyper_v_replicas_and_sites(
             count_shared_disks_once(self.side_tables.machines_with_details_added(self.machines)),
@@ -218,7 +283,7 @@ class _InventoryBuilder:
         listed = with_host_load_shared_among_machines(with_guest_clusters_marked(listed), hosts)
         lost_rows = any(problem.code in LOSING_ROWS for problem in self.problems)
         listed = with_doubts_on_figures(
-            _with_sites_unified_and_filled_in(listed), FIGURES if lost_rows else (), self.confirmed
+            with_sites_unified_and_filled_in(listed), FIGURES if lost_rows else (), self.confirmed
         )
         machines = tuple(machine for machine in listed if not machine.left_out)
         understood = {table.file for table in self.lists}
@@ -253,36 +318,46 @@ class _InventoryBuilder:
             if all(problem.code == "inventory-encoding-guessed" for problem in self.problems):
                 self.problems.append(Problem("inventory-no-machines"))
 
-    def _add_deferred_tables(self) -> None:
+    def add_deferred_tables(self) -> None:
         """Add the tables whose kind depends on the other tables."""
         for rows in self.incomplete:
             if not _has_measurements_but_no_sizes(rows.layout):
                 self._add_table_with_missing_sizes(rows)
-        for table, nameless in self.nameless.values():
-            has_list = any(listed.file == table.file for listed in self.lists)
-            if not has_list and not self._check_for_too_many_rows(table, nameless):
-                self.unread = [
-                    other for other in self.unread if other.key != table.file_and_sheet_name
-                ]
-                name = nameless.columns["name"].heading
-                self.problems.append(
-                    Problem("inventory-numbered", path=table.file_and_sheet_name)
-                    if nameless.numbered
-                    else Problem(
-                        "inventory-names-guessed", found=name, path=table.file_and_sheet_name
-                    )
-                )
-                self._add_machine_list(Rows(table, nameless))
+        self._add_lists_without_name_heading()
         self._add_tables_of_measurements_only()
-        host_files = {table.file for table in self.host_tables}
+        host_files = {table.file for table, _ in self.host_tables}
         other_files = any(table.file not in host_files for table in self.unread)
         if self.lists or other_files or any(host.vsphere for host in self.hosts):
             return
-        for table in self.host_tables:
-            if table.tab not in RVTOOLS_TABS and (layout := detect_table_layout(table, MACHINES)):
+        for table, as_hosts in self.host_tables:
+            path = table.file_and_sheet_name
+            if table.tab in RVTOOLS_TABS:
+                continue
+            if is_surely_list_of_hosts(table, as_hosts):
+                self.problems.append(Problem("inventory-only-hosts", path=path))
+            elif layout := detect_table_layout(table, MACHINES):
                 self.hosts = []
+                self.problems.append(Problem("inventory-perhaps-hosts", path=path))
+                self._add_machine_list(Rows(table, layout))
+
+    def _add_lists_without_name_heading(self) -> None:
+        """Add the longest such table of a file without a list, and those with further machines."""
+        understood, known = {table.file for table in self.lists}, self._known_names()
+        by_length = sorted(self.nameless, key=lambda entry: -len(entry[0].rows))
+        longest = {table.file: table for table, _ in reversed(by_length)}
+        for table, layout in self.nameless:
+            path = table.file_and_sheet_name
+            is_main = table.file not in understood and longest[table.file] is table
+            unknown = rows_of_unknown_machines(self.strays[path][1], known)
+            has_more = not layout.numbered and any(is_like_server_name(row.name) for row in unknown)
+            if (is_main or has_more) and not self._check_for_too_many_rows(table, layout):
+                self.unread = [other for other in self.unread if other.key != path]
+                self.strays[path] = table, stray_rows_around_list(table, layout)
+                name = layout.columns["name"].heading
                 self.problems.append(
-                    Problem("inventory-perhaps-hosts", path=table.file_and_sheet_name)
+                    Problem("inventory-numbered", path=path)
+                    if layout.numbered
+                    else Problem("inventory-names-guessed", found=name, path=path)
                 )
                 self._add_machine_list(Rows(table, layout))
 
@@ -295,6 +370,7 @@ class _InventoryBuilder:
                 self.unread = [
                     other for other in self.unread if other.key != table.file_and_sheet_name
                 ]
+                del self.strays[table.file_and_sheet_name]
                 others = {
                     key: column
                     for key, column in layout.columns.items()
@@ -326,7 +402,7 @@ class _InventoryBuilder:
         cells = dict(rows)
         same_form = tuple(rows.layout.headings) in self.heading_ids
         heading_id = self.heading_ids.setdefault(tuple(rows.layout.headings), len(self.heading_ids))
-        reader = MachineRows(rows)
+        reader = MachineRows(rows, self.sheet_sums[rows.table.file, rows.table.tab])
         if reader.has_too_many_machines():
             self.too_many = rows.table.file_and_sheet_name
             return
@@ -352,6 +428,7 @@ class _InventoryBuilder:
                 )
                 repeated = True
             self.machines.append(replace(machine, left_out="duplicate") if repeated else machine)
+        self.named_hosts |= hosts_named_by_machines(rows)
         self.hosts += read_hosts_from_export_script_rows(rows)
         self.problems += rows.all_problems()
 
@@ -403,39 +480,3 @@ def _table_with_detected_layout(table: Table) -> tuple[Table, Layout | None]:
 def _has_measurements_but_no_sizes(layout: Layout) -> bool:
     sizes = layout.columns.keys() & {*FIGURES, "system"}
     return layout.has_load_or_iops and not sizes and not layout.disks
-
-
-def _with_sites_unified_and_filled_in(machines: Sequence[ListedMachine]) -> Sequence[ListedMachine]:
-    """Return the machines with one spelling for each site, and with missing sites filled in.
-
-    A machine without a site takes that of its host, its cluster or the row above, or else the
-    largest site.
-    """
-    located = [machine for machine in machines if machine.site and machine.left_out != "total"]
-    if not located:
-        return machines
-    counts = Counter(machine.site for machine in located)
-    spellings: dict[str, str] = {}
-    sites = {
-        site: spellings.setdefault(normalise_for_comparison(site).strip(" .,。、"), site)
-        for site in counts
-    }
-    by_host = {machine.host: machine.site for machine in located if machine.host}
-    by_cluster: dict[str, str] = {}
-    for machine in located:
-        unique = by_cluster.get(machine.cluster, machine.site) == machine.site
-        by_cluster[machine.cluster] = machine.site if machine.cluster and unique else ""
-    largest = max(counts, key=counts.__getitem__)
-    above: dict[str, str] = {}
-    placed = []
-    for machine in machines:
-        if machine.site in sites:
-            site = above[machine.table] = sites[machine.site]
-        else:
-            neighbour = by_host.get(machine.host) or by_cluster.get(machine.cluster)
-            site = sites[neighbour or above.get(machine.table, largest)]
-        same = site == machine.site
-        placed.append(
-            machine if same else replace(machine, site=site, site_assumed=not machine.site)
-        )
-    return placed

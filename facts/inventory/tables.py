@@ -132,7 +132,8 @@ class Table:
     ``tab`` is the sheet of a workbook, or the tab of RVTools that a file is named after. ``merged``
     holds the first and last cell of each merged range, as row and column from 0. If rows and
     columns were swapped, ``turned`` holds the original line of each column. ``struck`` holds the
-    line, and the column from 0, of each cell that is struck through.
+    line, and the column from 0, of each cell that is struck through. ``title`` is the text above
+    the headings. ``corner`` is the first cell, such as A7, if the sheet has several tables.
     """
 
     file: str
@@ -144,11 +145,14 @@ class Table:
     separator: str = ""
     turned: Sequence[int] = ()
     struck: frozenset[tuple[int, int]] = frozenset()
+    title: str = ""
+    corner: str = ""
 
     @property
     def file_and_sheet_name(self) -> str:
-        """The table's name in messages: the file, and the sheet if the file is a workbook."""
-        return f"{self.file}, {self.tab}" if self.tab and not self.separator else self.file
+        """The table's name in messages: the file, the sheet of a workbook, and its corner."""
+        name = f"{self.file}, {self.tab}" if self.tab and not self.separator else self.file
+        return f"{name} ({self.corner})".lstrip() if self.corner else name
 
 
 class Unreadable(Exception):
@@ -478,7 +482,8 @@ def _is_type_or_separator_directive(row: Sequence[str]) -> bool:
 def _detect_csv_separator(text: str) -> str:
     """Return the separator that divides most of the first lines into the same number of cells."""
     head = re.sub(r'"[^"]*"', "", text[:_SAMPLE_BYTES])
-    lines = [line for line in head.splitlines() if not line.startswith("#TYPE ")][:20]
+    divided = (line for line in head.splitlines() if any(sign in line for sign in _SEPARATORS))
+    lines = [line for line in divided if not line.startswith("#TYPE ")][:20]
 
     def consistent_separator_count(sign: str) -> int:
         counts = Counter(line.count(sign) for line in lines)

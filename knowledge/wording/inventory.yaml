@@ -35,9 +35,11 @@ tiers.made: {en: "Tiers: {values}. Specify the RPO and RTO of each under tiers i
 tiers.none: {en: "--tiers {column}: expected such a column with 2 to {most} different values, found none. Assign it with --column {column}=COLUMN.", ja: "--tiers {column}: 2～{most} 種類の値を持つ該当の列がありません。--column {column}= に続けて列を指定してください。"}
 tiers.count: {en: "--tiers {column}: expected 2 to {most} different values in this column, found {count}. Change them in the list, or make the tiers in the design.", ja: "--tiers {column}: この列の値は {count} 種類です。区分にできるのは 2～{most} 種類の場合です。一覧の値を整理するか、設計ファイルで区分を作成してください。"}
 tiers.no-update: {en: "--tiers applies to a new design. An update keeps the tiers that the design has.", ja: "--tiers は、設計を新規に作成する場合に使用します。更新では、設計の区分をそのまま維持します。"}
-hosts: {en: "Hosts in the files: {hosts}.", ja: "ファイル内のホスト: {hosts} 台"}
+hosts: {en: "Hosts in the files ({count}): {names}", ja: "ファイル内のホスト ({count} 台): {names}"}
 hosts.unequal: {en: "The Hyper-V hosts differ in size. A new design uses the smallest size, and lists the others as larger hosts; check both.", ja: "Hyper-V ホストの仕様がそろっていません。新しい設計には、最小の仕様と上位仕様のホストを分けて記入します。両方を確認してください。"}
 left-out: {en: "Left out, {reason} ({count}): {names}", ja: "除外 - {reason} ({count} 件): {names}"}
+in-row: {en: "{name} ({table}row {number})", ja: "{name} ({table}{number} 行目)"}
+in-column: {en: "{name} ({table}column {number})", ja: "{name} ({table}{number} 列目)"}
 reason.template: {en: templates, ja: テンプレート}
 reason.placeholder: {en: placeholders of Site Recovery Manager, ja: Site Recovery Manager のプレースホルダー}
 reason.platform: {en: VMs of the old platform itself, ja: 移行元基盤の管理用仮想マシン}

@@ -161,7 +161,7 @@ def test_total_rows_are_no_machines(label):
         ("A,2,8,100 200", "inventory-sign"),
         ("A,2,8,99999999999", "inventory-number"),
         ('A,2,8,50\nB,",8,50\nC,",8,50', "inventory-joined-lines"),
-        ("A,2,8,50\nVM,CPU,Memory (MB),Disk (GB)\nB,2,512,50", "inventory-other-headings"),
+        ("A,2,8,50\nVM,Sys,Mio,Go\nB,2,512,50", "inventory-other-headings"),
         (",2,8,100", "inventory-no-names"),
     ],
 )

@@ -73,15 +73,16 @@ machines:
   replicated: [replicated]
   replication_seconds: [replicationseconds]
 hosts:
-  name: [host, hostname, name, ホスト名]
+  name: [host, hostname, name, ホスト名, "(esxi?|hyperv|vm|physical|物理|仮想化?)(host|ホスト)(name|名)?|ホスト|esxi?", "(computer|server|node)(name)?|fqdn|(物理)?(サーバー|ノード|コンピューター|機器)名称?|名前|名称"]
   cluster: *cluster
-  site: [datacenter]
-  sockets: ["#cpu", cpusockets, sockets, physicalprocessors, numcpu]
-  cores: ["#cores", cpucores, numcpucores, cores, コア数]
+  site: [datacenter, "site|location|(サイト|拠点)名?|設置場所"]
+  sockets: ["#cpu", cpusockets, sockets, physicalprocessors, numcpu, "physicalcpu(s|count)?|物理cpu数?|(cpu)?ソケット数"]
+  cores: ["#cores", cpucores, numcpucores, cores, コア数, "(physical|total)cores|(物理|総|合計)コア数?"]
+  cores_per_socket: ["coresper(cpu|socket|processor)"]
   virtual_processors: ["#vcpus", "(running|assigned|allocated)vcpus?"]
   plain_vcpus: [vcpus]
-  memory: ["#memory", totalram, memorytotal, memorysize, memorycapacity, memory, メモリー]
-  system: [esxversion, fullname, oscaption, os, hypervisor]
+  memory: ["#memory", totalram, memorytotal, memorysize, memorycapacity, memory, メモリー, "totalmemory|(physical|installed)memory|ram|(物理|搭載)?メモリー(容量)?"]
+  system: [esxversion, fullname, oscaption, os, operatingsystem, hypervisor]
   build: [buildnumber]
 disks:
   <<: &machine {name: [vm, vmname, machine], id: *id, site: [datacenter]}

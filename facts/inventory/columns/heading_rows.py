@@ -11,7 +11,11 @@ from facts.inventory.columns.heading_fields import (
     match_headings_to_fields,
     match_rank_by_field,
 )
-from facts.inventory.columns.meanings import MAX_HEADING, interpret_heading
+from facts.inventory.columns.meanings import (
+    MAX_HEADING,
+    interpret_heading,
+    mentions_processors_or_memory,
+)
 from facts.inventory.columns.measurement_columns import (
     is_load_or_iops_heading,
     measurement_kind_of_heading,
@@ -25,11 +29,17 @@ TOP_ROWS = 30
 _MIN_TEXT_SHARE = 0.6
 """The share of headings that must be text; a custom attribute may be called 2024."""
 _FIGURE = re.compile(r"\d[\d.,\s]*([kmgt]i?b?|v?cpus?|cores?|コア)?")
+_YEAR = re.compile(r"20[123]\d(\.0)?")
 
 
 def has_numeric_cell(row: Sequence[Cell]) -> bool:
     """Whether some cell is a number, with or without a unit."""
     return any(_FIGURE.fullmatch(normalise_for_comparison(str(cell)[:MAX_HEADING])) for cell in row)
+
+
+def has_figure(row: Sequence[Cell]) -> bool:
+    """Whether some cell is a number other than a year, which may be a heading."""
+    return any(has_numeric_cell([cell]) and not _YEAR.fullmatch(str(cell)) for cell in row if cell)
 
 
 def guess_heading_row_by_width(table: Table) -> int:
@@ -45,15 +55,21 @@ def possible_heading_rows(table: Table) -> Iterator[tuple[int, list[str]]]:
     above: list[str] = []
     for row, cells in enumerate(table.rows[:TOP_ROWS]):
         texts = [str(cell).strip() for cell in cells]
-        if sum(isinstance(cell, str) for cell in cells) >= _MIN_TEXT_SHARE * len(cells):
+        is_text = sum(isinstance(cell, str) for cell in cells) >= _MIN_TEXT_SHARE * len(cells)
+        if is_text and (not has_figure(cells) or any(map(_may_be_heading, texts))):
             yield row, texts
             if (
                 any(above)
                 and not has_numeric_cell(cells)
+                and not has_figure(above)
                 and not _has_machine_name_under_name_heading(above, texts)
             ):
                 yield row, [*_join_two_heading_rows(above, texts)]
         above = texts
+
+
+def _may_be_heading(text: str) -> bool:
+    return bool(match_rank_by_field(MACHINES, text)) or mentions_processors_or_memory(text)
 
 
 def _has_machine_name_under_name_heading(above: Sequence[str], below: Sequence[str]) -> bool:

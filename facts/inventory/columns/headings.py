@@ -28,6 +28,7 @@ from facts.inventory.columns.heading_rows import (
     is_clear_size_heading,
     possible_heading_rows,
 )
+from facts.inventory.columns.host_lists import SURELY, evidence_of_hosts
 from facts.inventory.columns.meanings import normalized_heading_and_unit
 from facts.inventory.columns.measurement_columns import (
     IOPS,
@@ -53,7 +54,6 @@ from facts.inventory.columns.value_columns import (
 )
 from facts.inventory.model import Column, ColumnQuestion
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
-from facts.visible_text import normalise_for_comparison
 
 __all__ = [
     "ADDED",
@@ -76,6 +76,7 @@ __all__ = [
     "detect_table_layout",
     "has_numeric_cell",
     "is_clear_size_heading",
+    "is_surely_list_of_hosts",
     "layout_of_list_without_name_heading",
     "layout_with_user_columns",
     "match_headings_to_fields",
@@ -111,10 +112,6 @@ ADDED, SETTLED = "added:", "settled:"
 """Key prefixes in a mapping: the column is a further disk; the user has confirmed it."""
 SAMPLE_ROWS = 20
 """The number of rows whose values are used to test a possible row of headings."""
-_HOST_COLUMNS = {"#cpu", "numcpucores", "logicalprocessors", "logicalprocessorcount", "nodeweight"}
-_HOST_SHEET = re.compile(
-    r"(esxi?|hyper-?v|物理)? ?(hosts?|ホスト)(一覧)?|(esxi?|host) performance|物理サーバー?(一覧)?"
-)
 _BY_TAB = {
     "vInfo": MACHINES,
     "vHost": HOSTS,
@@ -210,7 +207,7 @@ def layout_of_list_without_name_heading(table: Table) -> Layout | None:
     layout = best_effort_machine_layout(table)
     if (
         not layout.has_processors_and_memory
-        or _detect_table_kind(layout.headings, table.tab) != MACHINES
+        or _detect_table_kind(table, layout.row, layout.headings) != MACHINES
     ):
         return None
     rows = [row for row in table.rows[layout.row + 1 :] if has_numeric_cell(row)]
@@ -249,7 +246,7 @@ def _layouts_for_possible_heading_rows(table: Table, kind: str | None) -> Iterat
     for row, headings in possible_heading_rows(table):
         below = table.rows[row + 1 : row + 1 + SAMPLE_ROWS]
         yield _layout_from_headings(
-            kind or _detect_table_kind(headings, table.tab), row, headings, below
+            kind or _detect_table_kind(table, row, headings), row, headings, below
         )
 
 
@@ -430,12 +427,19 @@ def _score_of_recognised_columns(candidate: Layout) -> int:
     return sum(3 if column.unit else 2 for column in columns) + has_kind
 
 
-def _detect_table_kind(headings: Sequence[str], tab: str) -> str:
+def is_surely_list_of_hosts(table: Table, layout: Layout) -> bool:
+    """Return whether a table that was read as hosts cannot be a list of servers to virtualise."""
+    columns = _layout_from_headings(MACHINES, 0, layout.headings).columns
+    below = table.rows[layout.row + 1 : layout.row + 1 + SAMPLE_ROWS]
+    return evidence_of_hosts(table, layout.headings, columns, below) == SURELY
+
+
+def _detect_table_kind(table: Table, row: int, headings: Sequence[str]) -> str:
     """Return the kind of a table, by its tab or by columns that only one kind has."""
-    if tab in _BY_TAB:
-        return _BY_TAB[tab]
+    if table.tab in _BY_TAB:
+        return _BY_TAB[table.tab]
     names = {normalized_heading_and_unit(heading).name for heading in headings}
-    fields = {*_layout_from_headings(MACHINES, 0, headings).columns}
+    fields = _layout_from_headings(MACHINES, 0, headings).columns
     markers = (
         (DISKS, {"diskpath"}),
         (DISKS, {"sourcedisksize"}),
@@ -450,11 +454,5 @@ def _detect_table_kind(headings: Sequence[str], tab: str) -> str:
     for kind, needed in markers:
         if needed <= names and "memory" not in fields:
             return kind
-    if {"vm", "vmname", "machine", "仮想マシン名", "vcpu", "vmid", "bootdisk", "scsi0"} & names or (
-        "vcpus" in names and "#cpu" not in names
-    ):
-        return MACHINES
-    physical = "sockets" in fields and not fields & {"disk", "role", "cores_per_socket"}
-    if _HOST_COLUMNS & names or physical or _HOST_SHEET.fullmatch(normalise_for_comparison(tab)):
-        return HOSTS if "name" in match_headings_to_fields(HOSTS, headings) else MACHINES
-    return MACHINES
+    below = table.rows[row + 1 : row + 1 + SAMPLE_ROWS]
+    return HOSTS if evidence_of_hosts(table, headings, fields, below) else MACHINES

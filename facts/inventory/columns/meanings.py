@@ -159,6 +159,19 @@ def _word_kinds_in_japanese_text(text: str) -> Iterator[str]:
         text = text[end or 1 :]
 
 
+def mentions_processors_or_memory(text: str) -> bool:
+    """Return whether a text contains a word for these; much quicker than interpreting it."""
+    plain = unicodedata.normalize("NFKC", text).lower().replace("ー", "")
+    return _processor_or_memory_word().search(plain) is not None
+
+
+@Once
+def _processor_or_memory_word() -> re.Pattern[str]:
+    kinds = _RESOURCES["processors"] | _RESOURCES["memory"]
+    words = (word for word, kind in _kind_by_known_word().items() if kind in kinds)
+    return re.compile("|".join(words))
+
+
 @Once
 def _kind_by_known_word() -> Mapping[str, str]:
     kinds: Mapping[str, list[str]] = read_bundled_yaml(Path(__file__).parent / "size_words.yaml")

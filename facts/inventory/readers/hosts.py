@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from facts.inventory.cells.figures import GIB
 from facts.inventory.cells.guest_systems import guest_system
 from facts.inventory.cells.windows_numbers import SERVER_BUILDS
-from facts.inventory.model import ListedHost
+from facts.inventory.columns.name_columns import host_column_holds_guest_names
+from facts.inventory.model import ListedHost, ListedMachine
 from facts.inventory.readers.machine_rows import is_row_from_export_script
 from facts.inventory.readers.measurements import MeasuredRows
+from facts.inventory.readers.row_kinds import host_name_without_domain, is_label_of_total
 from facts.inventory.readers.rows import Rows
 from facts.inventory.tables import Cell
 from facts.releases import HOST_RELEASES
@@ -29,7 +32,8 @@ def read_host_table(rows: Rows) -> Iterator[ListedHost]:
     measured = MeasuredRows(rows)
     for line, row in rows:
         name = rows.text(row, "name")
-        if name:
+        is_title = len(row) - row.count("") == 1 and len(rows.layout.columns) > 1
+        if name and not (is_title or is_label_of_total(name)):
             build = SERVER_BUILDS.get(rows.text(row, "build"), "")
             system = rows.text(row, "system")
             release = guest_system(system) or build
@@ -38,13 +42,55 @@ def read_host_table(rows: Rows) -> Iterator[ListedHost]:
                 name=name,
                 cluster=rows.text(row, "cluster"),
                 site=rows.text(row, "site"),
-                cores=rows.read_count(line, row, "cores"),
+                cores=_read_cores(rows, line, row),
                 memory_gb=memory_gb and installed_memory_gb(memory_gb),
                 release=release if release in HOST_RELEASES else "",
                 vsphere="esx" in system.casefold(),
                 load=measured.read_processor_load(line, row),
                 virtual_processors=_read_running_virtual_processors(rows, line, row),
+                table=rows.table.file_and_sheet_name,
+                line=line,
             )
+
+
+def _read_cores(rows: Rows, line: int, row: Sequence[Cell]) -> int | None:
+    if "cores" in rows.layout.columns or "cores_per_socket" not in rows.layout.columns:
+        return rows.read_count(line, row, "cores")
+    sockets, each = (rows.read_count(line, row, field) for field in ("sockets", "cores_per_socket"))
+    return sockets * each if sockets and each else None
+
+
+def hosts_named_by_machines(rows: Rows) -> set[str]:
+    """Return the hosts on which the machines of a list run, in lower case and without domain."""
+    column = rows.layout.columns.get("host")
+    if column is None:
+        return set()
+    pairs = {(rows.text(row, "host"), rows.text(row, "name")) for _, row in rows}
+    short = [[*map(host_name_without_domain, pair)] for pair in pairs]
+    hosts = [host for host, name in short if host not in ("", name)]
+    is_shared = len({*hosts}) < len(hosts)
+    guests_own = not is_shared and host_column_holds_guest_names(column, [row for _, row in rows])
+    return set() if guests_own else {*hosts}
+
+
+def with_named_hosts_left_out(
+    machines: Sequence[ListedMachine], hosts: Collection[str]
+) -> list[ListedMachine]:
+    """Leave out the machines that are among ``hosts``, and the spare hosts listed with them.
+
+    A spare host is named like the others and has as much memory. A row that says on which host it
+    runs is a virtual machine in any case.
+    """
+
+    def series(vm: ListedMachine) -> tuple[str, str]:
+        return vm.table, re.sub(r"\d+", "#", host_name_without_domain(vm.name))
+
+    candidates = [vm for vm in machines if not (vm.left_out or vm.host)] if hosts else []
+    named = [vm for vm in candidates if host_name_without_domain(vm.name) in hosts]
+    memory = {series(vm): vm.memory_gb for vm in named if vm.memory_gb}
+    spare = [vm for vm in candidates if (vm.memory_gb or 0) >= memory.get(series(vm), math.inf)]
+    origins = {vm.origin for vm in (*named, *spare)}
+    return [replace(vm, left_out="host") if vm.origin in origins else vm for vm in machines]
 
 
 def installed_memory_gb(reported_gb: float) -> float:
@@ -86,6 +132,8 @@ def read_hosts_from_export_script_rows(rows: Rows) -> Iterator[ListedHost]:
                 "" if azure_local else SERVER_BUILDS.get(rows.text(row, "host_build"), ""),
                 hyper_v=True,
                 storage=tuple(rows.text(row, "cluster_storage").split()),
+                table=rows.table.file_and_sheet_name,
+                line=line,
             )
 
 

@@ -15,6 +15,7 @@ from facts.inventory.cells.hypervisors import names_platform_other_than_vsphere
 from facts.inventory.cells.quantities import expand_name_range_or_list, names_with_running_numbers
 from facts.inventory.cells.scope_words import OUT_OF_SCOPE, RETIRED, retired_or_out_of_scope_reason
 from facts.inventory.cells.system_names import customer_system_name_by_purpose
+from facts.inventory.columns.heading_rows import has_numeric_cell
 from facts.inventory.columns.meanings import normalized_heading_and_unit
 from facts.inventory.model import ListedMachine, SharedDisk
 from facts.inventory.namesakes import name_without_domain, with_owners_in_groups_if_names_clash
@@ -38,6 +39,7 @@ from facts.inventory.readers.placement_rules import read_placement_rules
 from facts.inventory.readers.repeated_rows import RepeatedRows
 from facts.inventory.readers.row_kinds import RowKinds
 from facts.inventory.readers.rows import MAX_COUNT, Row, Rows
+from facts.inventory.readers.stray_rows import is_shifted
 from facts.inventory.readers.system_cells import operating_system_of_row, products_named_in_os_cells
 from facts.scalars import MAX_NAME_LENGTH
 from facts.sections.machines import BIOS, MAX_MACHINES, UEFI
@@ -72,9 +74,13 @@ _SECONDS_A_DAY = 86_400
 
 
 class MachineRows:
-    """Reads a list of machines from top to bottom."""
+    """Reads a list of machines from top to bottom.
 
-    def __init__(self, rows: Rows) -> None:
+    ``sheet_sums`` has the sums of the earlier tables of its sheet, and gains those of this one.
+    """
+
+    def __init__(self, rows: Rows, sheet_sums: Counter[str]) -> None:
+        self._sheet_sums = sheet_sums
         self.rows = rows
         self.columns = rows.layout.columns
         self.machines: list[ListedMachine] = []
@@ -135,7 +141,9 @@ class MachineRows:
                 is_row_from_export_script(rows, row) or not self._has_values_other_than_units(row)
             ):
                 continue
-            if name and name == heading and not rows.text(row, "processors").isdecimal():
+            if is_shifted(row, rows.layout):  # reported as a stray row
+                continue
+            if name and name == heading and not has_numeric_cell([rows.text(row, "processors")]):
                 self._report_if_repeated_headings_differ(line, row)
                 continue
             if rows.layout.headings and any(row[len(rows.layout.headings) :]):
@@ -155,6 +163,7 @@ class MachineRows:
                 or len(names) > MAX_MACHINES + _MAX_TOTALS
             ):
                 break
+        self._sheet_sums.update(self._sums)
         members = [
             member
             for machine in self.machines
@@ -299,9 +308,9 @@ class MachineRows:
     def _equals_sum_of_rows_above(self, field: str, value: float) -> bool:
         """Return whether a figure is the sum of all rows above, or of those since a subtotal.
 
-        The sum may leave out the hosts or the repeated rows.
+        The sum may leave out the hosts or the repeated rows, and may include earlier tables.
         """
-        sums = [self._sums, self._sums - self._sums_at_subtotal]
+        sums = [self._sums, self._sums - self._sums_at_subtotal, self._sums + self._sheet_sums]
         totals = (
             part[field] - less
             for part in sums

@@ -78,9 +78,9 @@ class RowKinds:
         """The columns that say whether a server is physical."""
         pairs = ((rows.text(row, "host"), rows.text(row, "name")) for _, row in rows)
         self._hosts = {
-            _host_name_without_domain(host)
+            host_name_without_domain(host)
             for host, name in pairs
-            if _host_name_without_domain(host) != _host_name_without_domain(name)
+            if host_name_without_domain(host) != host_name_without_domain(name)
         } - {""}
         self._ticks_only = not any(is_tick_or_yes(rows.text(row, "scope")) for _, row in rows)
         self._purposes = [field for field in _PURPOSES if field in rows.layout.columns]
@@ -221,12 +221,9 @@ class RowKinds:
             or has_power
         ):
             label = normalise_for_comparison(name)
-            labels = (
-                (normalise_for_comparison(str(cell)) for cell in row)
-                if _ROW_COUNT.fullmatch(label)
-                else [label]
-            )
-            if any(_LABELLED_TOTAL.fullmatch(text[:MAX_NAME_LENGTH]) for text in labels):
+            if any(
+                map(is_label_of_total, map(str, row) if _ROW_COUNT.fullmatch(label) else [name])
+            ):
                 return "total"
         if guest_system(system) in ("", "other") and _TOTAL.fullmatch(name.lower()):
             return "total"
@@ -257,7 +254,7 @@ class RowKinds:
         return words or normalise_for_comparison(name) in NOTHING
 
     def _is_virtualisation_host_row(self, row: Row, name: str, system: str) -> bool:
-        if _host_name_without_domain(name) in self._hosts or _HOST_SYSTEM.search(system.lower()):
+        if host_name_without_domain(name) in self._hosts or _HOST_SYSTEM.search(system.lower()):
             return True
         texts = [
             _folded_without_spaces_and_remark(text) if (text := self.rows.text(row, field)) else ""
@@ -315,6 +312,11 @@ class RowKinds:
         return values
 
 
+def is_label_of_total(text: str) -> bool:
+    """Return whether a text labels a row of sums, as "Total" and "東京小計" do."""
+    return _LABELLED_TOTAL.fullmatch(normalise_for_comparison(text)[:MAX_NAME_LENGTH]) is not None
+
+
 def _server_kind_named_by_cell(cell: str) -> str:
     text = _folded_without_spaces_and_remark(cell)
     if _VIRTUAL.fullmatch(text):
@@ -330,7 +332,7 @@ def _folded_without_spaces_and_remark(text: str) -> str:
     return re.sub(r"[\s_]|\(.*", "", normalise_for_comparison(text[:MAX_NAME_LENGTH]))
 
 
-def _host_name_without_domain(name: str) -> str:
+def host_name_without_domain(name: str) -> str:
     """Return a host name in lower case and without its domain; an IP address stays whole."""
     return name.casefold() if name[:1].isdecimal() else name.partition(".")[0].casefold()
 
