@@ -56,8 +56,8 @@ from facts.inventory.readers.rows import Row, Rows
 from facts.inventory.readers.shared_disks import count_shared_disks_once
 from facts.inventory.readers.side_tables import SideTables
 from facts.inventory.readers.stray_rows import (
+    KnownNames,
     StrayRow,
-    rows_of_unknown_machines,
     stray_row_problems,
     stray_rows_around_list,
     stray_rows_of_unread_table,
@@ -252,20 +252,16 @@ class _InventoryBuilder:
         named = {vm.table for before, vm in pairs if vm is not before}
         return named - {vm.table for _, vm in pairs if not vm.left_out} - {*self.mapping}
 
-    def _known_names(self) -> set[str]:
-        names = [vm.name for vm in self.machines] + [host.name for host in self.hosts]
-        groups = {
-            text for vm in self.machines for text in (vm.group, vm.site, vm.cluster, vm.owner)
-        }
-        return {*map(name_without_domain, (*names, *groups))} | self.named_hosts
-
     def _stray_row_problems(self) -> Iterator[Problem]:
         """Report what looks like a machine and is not read, unless its columns are asked for."""
         understood = {table.file for table in self.lists}
-        known = self._known_names()
-        for table, rows in self.strays.values():
-            if table.file in understood:
-                yield from stray_row_problems(table, rows_of_unknown_machines(rows, known))
+        strays = [
+            entry for entry in self.strays.values() if entry[1] and entry[0].file in understood
+        ]
+        if strays:
+            known = KnownNames(self.machines, self.hosts)
+            for table, rows in strays:
+                yield from stray_row_problems(table, known.rows_of_other_machines(rows))
 
     def build_inventory(self) -> Inventory:
         """Return the inventory, with the details of the side tables added to the machines."""
@@ -342,13 +338,18 @@ class _InventoryBuilder:
 
     def _add_lists_without_name_heading(self) -> None:
         """Add the longest such table of a file without a list, and those with further machines."""
-        understood, known = {table.file for table in self.lists}, self._known_names()
+        if not self.nameless:
+            return
+        understood, known = (
+            {table.file for table in self.lists},
+            KnownNames(self.machines, self.hosts),
+        )
         by_length = sorted(self.nameless, key=lambda entry: -len(entry[0].rows))
         longest = {table.file: table for table, _ in reversed(by_length)}
         for table, layout in self.nameless:
             path = table.file_and_sheet_name
             is_main = table.file not in understood and longest[table.file] is table
-            unknown = rows_of_unknown_machines(self.strays[path][1], known)
+            unknown = known.rows_of_other_machines(self.strays[path][1])
             has_more = not layout.numbered and any(is_like_server_name(row.name) for row in unknown)
             if (is_main or has_more) and not self._check_for_too_many_rows(table, layout):
                 self.unread = [other for other in self.unread if other.key != path]

@@ -105,7 +105,7 @@ inventory-unmatched: {en: "{expected}: \"{found}\" is in no list of VMs, so its 
 inventory-listed-twice: {en: "\"{found}\" is also in an earlier table, with another size. It is counted once, with the larger values; please confirm them.", ja: "「{found}」は、先に読み取った表にも異なるサイズで記載されています。大きい方の値で 1 台として数えますので、確認してください。"}
 inventory-too-many-columns: {en: "Expected at most {expected} columns, found {found}. Export only the columns that are needed.", ja: "列が {found} 個あり、上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
 inventory-too-many-cells: {en: "Expected at most {expected} values, found more. Export only the columns that are needed.", ja: "値の数が上限の {expected} 個を超えています。必要な列だけをエクスポートしてください。"}
-inventory-only-hosts: {en: "This table lists hosts, not VMs. Import it together with the list of VMs.", ja: "この表は仮想マシンではなく、ホストの一覧です。仮想マシンの一覧と合わせて取り込んでください。"}
+inventory-only-hosts: {en: "This table lists hosts, not VMs. Import it together with the list of VMs. If its rows are VMs, call the column of names “VM”.", ja: "この表は仮想マシンではなく、ホストの一覧です。仮想マシンの一覧と合わせて取り込んでください。仮想マシンの一覧である場合は、名前の列の見出しを「VM」にしてください。"}
 inventory-stray-row: {en: "{found} looks like a VM, but is not imported, because no recognised headings stand above its values. Add headings such as VM, CPU and Memory (GB), or remove the row if it is not a VM.", ja: "{found} は仮想マシンと見られますが、値の上に認識できる見出しがないため、取り込みません。「VM」「CPU」「メモリ (GB)」などの見出しを付けてください。仮想マシンでない場合は、行を削除してください。"}
 inventory-stray-rows: {en: "The same applies to the rows from here to {found} ({expected} in all).", ja: "この行から {found} までの {expected} 行も、同じ理由で取り込みません。"}
 inventory-perhaps-hosts: {en: "This table may list hosts. As there is no other list, its lines are imported as VMs.", ja: "この表はホストの一覧の可能性があります。ほかに一覧がないため、仮想マシンとして取り込みます。"}

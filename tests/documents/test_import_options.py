@@ -210,7 +210,8 @@ def test_machines_left_out_are_listed_and_taken_back(run):
     templates = [f"T{number:02}" for number in range(30)]
     text = "VM,CPU,RAM,State,Template\nA,2,8,On,\nB,2,8,Off,\nvcsa,2,8,On,\n"
     text += "".join(f"{name},2,8,Off,True\n" for name in templates)
-    assert ", ".join(templates) in run(text, "--list")[1]
+    listed = (f"{name} (row {row})" for row, name in enumerate(templates, 5))
+    assert ", ".join(listed) in run(text, "--list")[1]
     assert len(machines(run(text, "--include", "template")[0])) == 32
     run(text, "--without-off", "--include=b", "--include=VCSA", "--include=T?9", "-o", str(FILE))
     assert {*machines(load(FILE).design)} == {"A", "B", "vcsa", "T09", "T19", "T29"}

@@ -139,7 +139,7 @@ def test_a_further_sheet_is_reported_until_it_is_assigned_or_skipped():
     tabs = {
         "VMs": [["Name", "vCPU", "RAM (GB)"], ["A1", 2, 8]],
         "Berlin": [["Rechner", "Kerne", "Speicher"], ["B1", 2, 4]],
-        "Netz": [["Rechner", "Karten", "Netze"], ["A1", 2, 2]],
+        "Netz": [["Karte", "Rechner", "Schacht", "Netz"], ["nic1", "A1", 2, 2]],
     }
     book = [("a.xlsx", workbook(tabs))]
     assert strays(read(book)) == {"B1": 2}
@@ -205,3 +205,8 @@ def test_what_another_table_names_as_a_host_is_one_and_so_is_its_spare():
 )
 def test_a_title_that_only_mentions_hosts_leaves_the_vms(title):
     assert totals(read_text(f"{LIST}\n{title}\nName,CPU,RAM (GB)\nB1,1,4"))[0] == 3
+
+
+def test_sockets_alone_do_not_make_a_second_list_of_servers_one_of_hosts():
+    inventory = read_text(f"{LIST}\nサーバー名,ソケット数,コア数,メモリ(GB)\nB1,1,2,4")
+    assert (totals(inventory)[:3], inventory.hosts) == ((3, 8, 28), ())

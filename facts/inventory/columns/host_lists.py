@@ -25,9 +25,8 @@ _HOST_COLUMN = re.compile(
 )
 """Columns that only hosts have, in VMM, Hyper-V, failover clusters and PowerCLI."""
 _HARDWARE_COLUMN = re.compile(r"#cpu|numcpucores|logicalprocessors")
-_PHYSICAL_COLUMN = re.compile(
-    r"physical(cores|cpus?|processors)|物理(cpu|コア|プロセッサ)数?|(cpu)?ソケット数"
-)
+_PHYSICAL_COLUMN = re.compile(r"physical(cores|cpus?|processors)|物理(cpu|コア|プロセッサ)数?")
+_HOST_NAME_HEADINGS = {"host", "hostname", "name", "ホスト名"}
 _PLATFORM = r"(sc)?vmm|esxi?|vmware|vsphere|hyper ?v|virtuali[sz]ation|physical|物理|仮想化(基盤)?"
 _LIST = r" ?(list|inventory|一覧表?|構成|情報)?"
 _HOSTS = r"(hosts?|ホスト)( ?servers?|サーバー?)?"
@@ -77,15 +76,18 @@ def evidence_of_hosts(
     titles = _titles(table)
     if any(map(_PLATFORM_TITLE.fullmatch, titles)):
         return "" if is_host_column and own_name else SURELY
-    if any(map(_PLAIN_TITLE.fullmatch, titles)):
-        return PERHAPS if like_machines else SURELY
-    if any(map(_UNSURE_TITLE.fullmatch, titles)):
+    is_called_hosts = any(map(_PLAIN_TITLE.fullmatch, titles))
+    if not like_machines and is_called_hosts:
+        return SURELY
+    if not like_machines and any(map(_PHYSICAL_COLUMN.fullmatch, names)):
         return PERHAPS
     has_sockets = "sockets" in as_machines and "cores_per_socket" not in as_machines
-    is_physical = has_sockets or any(map(_PHYSICAL_COLUMN.fullmatch, names))
-    if any(map(_HARDWARE_COLUMN.fullmatch, names)) or (is_physical and not like_machines):
-        return SURELY if is_host_column and not own_name else PERHAPS
-    return ""
+    is_hardware = any(map(_HARDWARE_COLUMN.fullmatch, names)) or (has_sockets and not like_machines)
+    if is_hardware and is_host_column and not own_name:
+        return SURELY
+    # Lists of servers to be virtualised have these signs too.
+    has_sign = is_hardware or is_called_hosts or any(map(_UNSURE_TITLE.fullmatch, titles))
+    return PERHAPS if has_sign and _HOST_NAME_HEADINGS & names else ""
 
 
 def _titles(table: Table) -> list[str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from facts.inventory.cells.machine_values import name_of_apparent_machine
@@ -15,6 +15,7 @@ from facts.inventory.columns.heading_spans import (
 )
 from facts.inventory.columns.headings import Layout
 from facts.inventory.columns.meanings import interpret_heading
+from facts.inventory.model import ListedHost, ListedMachine
 from facts.inventory.namesakes import name_without_domain
 from facts.inventory.readers.row_kinds import is_label_of_total
 from facts.inventory.tables import RVTOOLS_TABS, Cell, Table
@@ -32,10 +33,11 @@ _SIZE_CLASS = re.compile(
 
 
 class StrayRow(NamedTuple):
-    """A line that looks like a machine, and the name in it."""
+    """A line that looks like a machine, with the name and the cells that it has."""
 
     line: int
     name: str
+    cells: Sequence[Cell]
 
 
 def stray_rows_of_unread_table(table: Table, layout: Layout) -> list[StrayRow]:
@@ -93,7 +95,10 @@ def _apparent_machines(
     """Return the rows that look like machines; if one clearly does, any name will do."""
     if not (any_name or any(name_of_apparent_machine(cells) for _, cells in rows)):
         return []
-    named = (StrayRow(line, name_of_apparent_machine(cells, any_name=True)) for line, cells in rows)
+    named = (
+        StrayRow(line, name_of_apparent_machine(cells, any_name=True), cells)
+        for line, cells in rows
+    )
     return [
         row
         for row in named
@@ -101,9 +106,24 @@ def _apparent_machines(
     ]
 
 
-def rows_of_unknown_machines(rows: Sequence[StrayRow], known: Collection[str]) -> list[StrayRow]:
-    """Return the rows that name nothing ``known``; the others have its details or sums."""
-    return [row for row in rows if name_without_domain(row.name) not in known]
+class KnownNames:
+    """The names of what has been read, about which other tables may hold details or sums."""
+
+    def __init__(self, machines: Sequence[ListedMachine], hosts: Sequence[ListedHost]) -> None:
+        self._machines = {name_without_domain(vm.name) for vm in machines if vm.left_out != "host"}
+        groups = {
+            text for vm in machines for text in (vm.name, vm.host, vm.cluster, vm.site, vm.group)
+        }
+        self._all = {*map(name_without_domain, groups.union(host.name for host in hosts))}
+
+    def rows_of_other_machines(self, rows: Sequence[StrayRow]) -> list[StrayRow]:
+        """Return the rows that are about nothing known."""
+        return [
+            row
+            for row in rows
+            if name_without_domain(row.name) not in self._all
+            and self._machines.isdisjoint(name_without_domain(str(cell)) for cell in row.cells)
+        ]
 
 
 def stray_row_problems(table: Table, rows: Sequence[StrayRow]) -> Iterator[Problem]:
