@@ -49,7 +49,7 @@ from facts.inventory.readers.hosts import (
     with_loads_from_separate_table,
     with_named_hosts_left_out,
 )
-from facts.inventory.readers.machine_rows import MAX_ROWS, MachineRows
+from facts.inventory.readers.machine_rows import MAX_ROWS, MachineRows, SheetSoFar
 from facts.inventory.readers.measurements import with_host_load_shared_among_machines
 from facts.inventory.readers.row_kinds import host_name_without_domain
 from facts.inventory.readers.rows import Row, Rows
@@ -61,6 +61,7 @@ from facts.inventory.readers.stray_rows import (
     stray_row_problems,
     stray_rows_around_list,
     stray_rows_of_unread_table,
+    stray_rows_without_names,
 )
 from facts.inventory.running_estate import with_hyper_v_replicas_and_sites
 from facts.inventory.tables import RVTOOLS_TABS, Table, read_tables_and_problems
@@ -136,7 +137,7 @@ class _InventoryBuilder:
         self.named_hosts: set[str] = set()
         self.strays: dict[str, tuple[Table, list[StrayRow]]] = {}
         """For each table, the rows that look like machines and are not read."""
-        self.sheet_sums: defaultdict[tuple[str, str], Counter[str]] = defaultdict(Counter)
+        self.sheets: defaultdict[tuple[str, str], SheetSoFar] = defaultdict(SheetSoFar)
         self.machines: list[ListedMachine] = []
         self.hosts: list[ListedHost] = []
         self.host_loads: list[ListedHost] = []
@@ -244,6 +245,11 @@ class _InventoryBuilder:
         self.strays[table.file_and_sheet_name] = table, stray_rows_of_unread_table(table, partial)
         if layout := layout_of_list_without_name_heading(table):
             self.nameless.append((table, layout))
+            if layout.numbered and not self.strays[table.file_and_sheet_name][1]:
+                self.strays[table.file_and_sheet_name] = (
+                    table,
+                    stray_rows_without_names(table, layout),
+                )
 
     def lists_of_named_hosts(self) -> set[str]:
         """Return the tables that were read as machines but list only hosts that others name."""
@@ -348,8 +354,9 @@ class _InventoryBuilder:
         longest = {table.file: table for table, _ in reversed(by_length)}
         for table, layout in self.nameless:
             path = table.file_and_sheet_name
-            is_main = table.file not in understood and longest[table.file] is table
             unknown = known.rows_of_other_machines(self.strays[path][1])
+            main = None if table.file in understood else longest[table.file]
+            is_main = main is not None and (main is table or (main.tab == table.tab and unknown))
             has_more = not layout.numbered and any(is_like_server_name(row.name) for row in unknown)
             if (is_main or has_more) and not self._check_for_too_many_rows(table, layout):
                 self.unread = [other for other in self.unread if other.key != path]
@@ -403,7 +410,7 @@ class _InventoryBuilder:
         cells = dict(rows)
         same_form = tuple(rows.layout.headings) in self.heading_ids
         heading_id = self.heading_ids.setdefault(tuple(rows.layout.headings), len(self.heading_ids))
-        reader = MachineRows(rows, self.sheet_sums[rows.table.file, rows.table.tab])
+        reader = MachineRows(rows, self.sheets[rows.table.file, rows.table.tab])
         if reader.has_too_many_machines():
             self.too_many = rows.table.file_and_sheet_name
             return

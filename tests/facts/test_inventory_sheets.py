@@ -210,3 +210,10 @@ def test_a_title_that_only_mentions_hosts_leaves_the_vms(title):
 def test_sockets_alone_do_not_make_a_second_list_of_servers_one_of_hosts():
     inventory = read_text(f"{LIST}\nサーバー名,ソケット数,コア数,メモリ(GB)\nB1,1,2,4")
     assert (totals(inventory)[:3], inventory.hosts) == ((3, 8, 28), ())
+
+
+def test_tables_without_names_are_numbered_through_or_reported():
+    nameless = "vCPU,Memory (GB),OS\n2,8,RHEL 9\n2,8,RHEL 9\n"
+    inventory = read_text(f"vCPU,Memory (GB)\n2,8\n2,8\n4,16\n\n{nameless}")
+    assert [vm.name for vm in inventory.machines] == [f"VM00{number}" for number in range(1, 6)]
+    assert strays(read_text(f"{LIST}\n{nameless}")) == {"#6": 6, "#7": 7}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import math
 import re
 from collections import Counter
@@ -73,14 +74,19 @@ _MIN_SUMMED = 3
 _SECONDS_A_DAY = 86_400
 
 
+@dataclasses.dataclass
+class SheetSoFar:
+    """What the tables of a sheet hand on to the next: their sums, and the last number given."""
+
+    sums: Counter[str] = dataclasses.field(default_factory=Counter)
+    numbered: int = 0
+
+
 class MachineRows:
-    """Reads a list of machines from top to bottom.
+    """Reads a list of machines from top to bottom."""
 
-    ``sheet_sums`` has the sums of the earlier tables of its sheet, and gains those of this one.
-    """
-
-    def __init__(self, rows: Rows, sheet_sums: Counter[str]) -> None:
-        self._sheet_sums = sheet_sums
+    def __init__(self, rows: Rows, sheet: SheetSoFar) -> None:
+        self._sheet = sheet
         self.rows = rows
         self.columns = rows.layout.columns
         self.machines: list[ListedMachine] = []
@@ -89,7 +95,6 @@ class MachineRows:
         self.kinds = RowKinds(rows)
         self._summed: dict[tuple[str, str], set[tuple[str, float]]] = {}
         """The field and value of each figure so far, by owner and name."""
-        self._numbered = 0
         self._quantities: dict[int, int] = {}
         """The number of machines, by line, where a row stands for several."""
         self._further_machines = 0
@@ -163,7 +168,7 @@ class MachineRows:
                 or len(names) > MAX_MACHINES + _MAX_TOTALS
             ):
                 break
-        self._sheet_sums.update(self._sums)
+        self._sheet.sums.update(self._sums)
         members = [
             member
             for machine in self.machines
@@ -300,8 +305,8 @@ class MachineRows:
         if nameless and {*figures} == {"disk"} and not machine.system and self.machines:
             self._add_row_as_further_disk(len(self.machines) - 1, machine)
         elif self.rows.layout.numbered and not reason:
-            self._numbered += 1
-            self.machines.append(replace(machine, name=f"VM{self._numbered:03}"))
+            self._sheet.numbered += 1
+            self.machines.append(replace(machine, name=f"VM{self._sheet.numbered:03}"))
         else:
             self.machines.append(machine)
 
@@ -310,7 +315,7 @@ class MachineRows:
 
         The sum may leave out the hosts or the repeated rows, and may include earlier tables.
         """
-        sums = [self._sums, self._sums - self._sums_at_subtotal, self._sums + self._sheet_sums]
+        sums = [self._sums, self._sums - self._sums_at_subtotal, self._sums + self._sheet.sums]
         totals = (
             part[field] - less
             for part in sums

@@ -53,6 +53,14 @@ def stray_rows_of_unread_table(table: Table, layout: Layout) -> list[StrayRow]:
     return _apparent_machines([*zip(table.lines, rows, strict=True)], any_name=is_sized)
 
 
+def stray_rows_without_names(table: Table, layout: Layout) -> list[StrayRow]:
+    """Return the rows of an unread list that has sizes but no names, unless they may be sums."""
+    rows = [*zip(table.lines, table.rows, strict=True)][layout.row + 1 :]
+    sized = [StrayRow(line, f"#{line}", row) for line, row in rows if has_figure(row)]
+    may_be_sums = len(sized) < 2 or not layout.columns.keys().isdisjoint(("quantity", *_GROUPS))
+    return [] if may_be_sums and "system" not in layout.columns else sized
+
+
 def stray_rows_around_list(table: Table, layout: Layout) -> list[StrayRow]:
     """Return the rows that look like machines above the headings of a list, or beside them."""
     if table.tab in RVTOOLS_TABS:
@@ -86,7 +94,12 @@ def is_shifted(row: Sequence[Cell], layout: Layout) -> bool:
     if text:
         return has_figure([text]) and name == texts[min(texts)] and not any(layout.headings[:place])
     sizes = {texts.get(layout.columns[size].place) for size in FIGURES if size in layout.columns}
-    return name in sizes or (sizes == {None} and not layout.disks)
+    # a row may also describe only a host, as those of our export script do
+    places = (
+        layout.columns[field].place for field in ("host", *_GROUPS) if field in layout.columns
+    )
+    is_elsewhere = sizes == {None} and not layout.disks and name not in map(texts.get, places)
+    return name in sizes or is_elsewhere
 
 
 def _apparent_machines(
