@@ -124,7 +124,8 @@ def test_whatever_is_typed_is_refused_or_harmless(
             assert parse(
                 write(with_missing_required_answers_filled(design))
             ).design == with_missing_required_answers_filled(design)
-            assert question.kind == "text" or text in ("no", "true", "5", "2026-11-22")
+            valid = ("no", "true", "5", "2026-11-22", *(["1.5"] if question.least_fraction else []))
+            assert question.kind == "text" or text in valid
             continue
         assert design == DESIGN
         assert len(problem.found) <= MAX_EXCERPT_LENGTH
@@ -166,8 +167,11 @@ def test_numbers_durations_and_dates_are_refused_by_what_they_should_be(
     for place, question in asked:
         for text in texts:
             problem = taken(state, place, question, text)
+            if question.least_fraction and text == "1.5":
+                assert problem is None
+                continue
             assert problem is not None, (question.id, text)
-            assert problem.code == kind
+            assert problem.code == ("decimal" if question.least_fraction else kind)
 
 
 @pytest.mark.long_repeats(keep_every=4)

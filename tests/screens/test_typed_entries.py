@@ -48,7 +48,8 @@ def test_no_screen_uses_a_widget_that_drops_or_alters_typed_text():
 @pytest.mark.usefixtures("_in_each_language")
 def test_a_fraction_is_refused_without_the_words_of_the_design_file():
     for question in AMOUNTS:
-        for text in ("2.5", "1,5", "0.5", "16,5"):
+        fractions = ("2.125", "0,05") if question.least_fraction else ("2.5", "1,5", "0.5", "16,5")
+        for text in fractions:
             with pytest.raises(ScalarProblem) as refusal:
                 typed_answers.parse_typed_answer(question, text)
             problem = Problem(refusal.value.code, expected=refusal.value.expected, found=text)

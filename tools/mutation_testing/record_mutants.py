@@ -33,7 +33,7 @@ def of_records(base: RuleBase) -> Iterator[Mutant]:
 def _values(record: Guidance) -> Iterator[tuple[str, Guidance]]:
     for key, value in record.values.items():
         for other in neighbours(FromRecord(record.id, key)):
-            values = {**record.values, key: other}
+            values = {**record.values, key: other if isinstance(other, str) else int(other)}
             yield f"{key} from {value} to {other}", replace(record, values=values)
 
 

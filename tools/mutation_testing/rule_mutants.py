@@ -122,7 +122,7 @@ def value_of(bound: object) -> object:
     return bound.value_in_record(present().records) if isinstance(bound, FromRecord) else bound
 
 
-def neighbours(bound: object) -> tuple[str | int, ...]:
+def neighbours(bound: object) -> tuple[Value, ...]:
     """A threshold one step down and one step up; durations go by minutes where they are such."""
     value = value_of(bound)
     if isinstance(value, int):
