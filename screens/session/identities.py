@@ -88,7 +88,7 @@ def _kept_through_edit(before: Design, after: Design, identities: Identities) ->
 
     Its answers may change too, as when a VM takes the name and the sizes of its new role.
     """
-    kept = {}
+    kept: dict[tuple[str, str], str] = {}
     for kind, were in _entities_by_kind(before).items():
         are = _entities_by_kind(after)[kind]
         old_names, new_names = ({entity.name for entity in each} for each in (were, are))

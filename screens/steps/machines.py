@@ -23,7 +23,7 @@ from screens.questionnaire.widgets import (
     show_name_field,
     show_remove_button,
 )
-from screens.session import role_edits, selection, state
+from screens.session import identities, role_edits, selection, state
 from screens.session.design_edits import Place, is_placeholder_workload
 from screens.session.tier_edits import machine_count
 from screens.steps.fields import CELL, show_question_field
@@ -36,6 +36,7 @@ from screens.streamlit_support.entry_field import messages_below
 from screens.streamlit_support.escape_markdown import escaped, in_small_letters, name_labels
 from screens.streamlit_support.language import current_language, ui_text
 from screens.streamlit_support.lazy_expander import show_lazy_expander
+from screens.streamlit_support.session_cache import cached
 from screens.workloads import paste
 
 _SIZES = {"processors": "processors", "memory": "memory_gb", "disk_gb": "disk_gb"}
@@ -50,7 +51,7 @@ _WIDTHS = {
     "disk_gb": 2.5,
 }
 _PAGE, _PAGE_SIZE = "machines-page", 8
-_QUERY = "machines-search"
+_QUERY, _FOUND = "machines-search", "machines-found"
 _ADD_AT, _ADDED = "machines-add-at", "machines-added"
 
 
@@ -153,7 +154,13 @@ def _show_search_box_and_filter_workloads(workloads: list[Entity]) -> list[Entit
         )
         return all(word in text for word in words)
 
-    return [*filter(matches, workloads)] if words else workloads
+    # A row that was found stays until the search changes, even if it is renamed.
+    found: set[str] = cached(_FOUND, (query,), set)
+    if not words:
+        return workloads
+    present = identities.of(state.design())
+    found.update(present["workload", each.name] for each in filter(matches, workloads))
+    return [each for each in workloads if present["workload", each.name] in found]
 
 
 def _table_column_widths() -> dict[str, float]:

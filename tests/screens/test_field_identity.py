@@ -96,6 +96,13 @@ def test_a_new_role_with_its_name_rebuilds_no_field():
 
 
 @pytest.mark.sweep
+def test_a_row_that_was_searched_for_stays_when_it_is_renamed():
+    at = opened("en", with_roles("file-server", *["other"] * 8), "machines", answers=False)
+    answer(at, "machines-search", "file")
+    assert_no_field_is_rebuilt(at, "workload\nFile server\nnamemain", "FS1")
+
+
+@pytest.mark.sweep
 def test_a_renaming_leaves_the_open_row_of_the_overview_and_its_remark():
     at = opened("en", parse(HEALTH_CHECK).design, "overview")
     options_in(at, row_with(at, "memory"))
