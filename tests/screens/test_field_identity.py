@@ -79,6 +79,7 @@ def assert_no_field_is_rebuilt(at, field, text):
         ),
         ("locations", [("site\nMain\nnamemain", "Far"), ("site\nMain\nnamemain", "Tokyo")]),
         ("needs", [("tier\n0\nname\nen", "Standard"), ("tier\n0\nname\nen", "Gold")]),
+        ("fixed", [(key("en", "s2d.drives", "site", "Main", "main"), "3")]),
     ],
 )
 def test_an_entry_rebuilds_no_field(screen, entries):
