@@ -64,7 +64,8 @@ def warn_of_unknown_names(
         first_nodes = dict(reversed([*_names_below(row)]))
         for (kind, name), node in first_nodes.items():
             if (kind, name) in unknown:
-                reader.report_notice(Problem(f"log-{kind}"), node, label)
+                problem = Problem("log-site" if kind == "site" else "log-workload")
+                reader.report_notice(problem, node, label)
 
 
 def _names_below(node: Node, kind: str = "") -> Iterator[tuple[Name, Node]]:

@@ -66,7 +66,7 @@ def test_the_judgements_of_each_cluster_can_be_picked() -> None:
         return plain(next(part.label for part in at.expander if "**Resiliency" in part.label))
 
     assert "three-way" in resiliency()
-    at.selectbox("cluster\nMain").select("Main-DMZ").run()
+    at.selectbox("cluster\nsite\nMain").select("Main-DMZ").run()
     assert "nested" in resiliency()
 
 

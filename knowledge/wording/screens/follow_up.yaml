@@ -42,7 +42,7 @@ follow-up.why.sql_edition: {en: Decides which protection the database can have a
 follow-up.why.deployment: {en: "Servers that take over from each other recover faster, but need more VMs.", ja: 複数のサーバーで処理を引き継ぐ構成は、復旧が速い一方で、必要な仮想マシンが増えます。}
 follow-up.why.directory.outside: {en: "After a complete shutdown, the cluster may need a domain controller outside it to start.", ja: 全停止の後にクラスターを起動するには、クラスターの外のドメイン コントローラーが必要になることがあります。}
 follow-up.why.directory.change_notification: {en: Decides how many recent changes to accounts are lost with a site., ja: サイトの停止時に、アカウントの直近の変更がどれだけ失われるかが決まります。}
-follow-up.why.stateful: {en: "If it keeps no data, a second VM behind a load balancer can take over.", ja: データを保持しないサーバーなら、負荷分散で 2 台目の仮想マシンに処理を引き継げます。}
+follow-up.why.stateful: {en: "If it is stateless, a second VM behind a load balancer can take over.", ja: データを保持しないサーバーなら、負荷分散で 2 台目の仮想マシンに処理を引き継げます。}
 follow-up.why.cluster_aware: {en: Decides whether a second VM can take over the application., ja: 2 台目の仮想マシンにアプリケーションを引き継げるかどうかが決まります。}
 follow-up.why.usb_device: {en: The VM must still reach the device after it has moved to another host., ja: 仮想マシンが別のホストに移った後も、そのデバイスを使える構成が必要です。}
 follow-up.why.gpu: {en: A VM with a GPU cannot always restart on another host., ja: GPU を使う仮想マシンは、別のホストで再起動できない場合があります。}

@@ -183,6 +183,7 @@ def test_fields_that_no_question_answers_have_words() -> None:
 
 
 RAISING = (
+    "warn",
     "with_notice",
     "Problem",
     "report_problem",
