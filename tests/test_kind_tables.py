@@ -57,7 +57,8 @@ MAY_NAME_A_COPY = {
         "knowledge/tables/log_backups.py",
     ],
     "state, propose or try one kind": [
-        "facts/inventory/to_design.py",
+        "facts/inventory/replica_updates.py",
+        "facts/inventory/replicas.py",
         "knowledge/customer_decisions/asking/denied_parts.py",
         "knowledge/fixes/for_problem/unjudged_restores.py",
         "knowledge/fixes/candidates/changes.py",

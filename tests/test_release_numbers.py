@@ -15,6 +15,7 @@ CALLERS = {
     # They read what was stored.
     "facts/design_builder.py",
     "facts/design_file.py",
+    "facts/design_file_update.py",
     "facts/versions/adopted.py",
     "facts/versions/signed_versions.py",
     "documents/handover/parameters/layout.py",

@@ -19,7 +19,7 @@ _ESCAPED_BY_LIBYAML = re.compile("[\x85\U00010000-\U0010ffff]")
 def make_string_node(text: str, *, style: str | None = None) -> Node:
     """Return a node that writes this text, in quotes if a YAML library would alter it.
 
-    Without them, a site called ``no`` would come back as ``false``, and version 1.10 as 1.1.
+    Without them, a site called ``no`` would come back as ``false``, and version 3.10 as 3.1.
     """
     # The C emitter refuses subclasses, such as the enum of verdicts or a made-up name.
     text = str.__str__(str(text))
