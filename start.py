@@ -3,8 +3,7 @@
     python start.py                      the advisor, in the browser
     python start.py --server.port 9000   the same; arguments are handed on to Streamlit
     python start.py test                 the short tests, side by side on all processors
-    python start.py test -m "sweep and not slow"    the longer ones, which `check` runs too
-    python start.py test --slow          the long proofs instead
+    python start.py test --slow          the longer ones, which `check` runs too
     python start.py test -k storage      the same; arguments are handed on to pytest
     python start.py check                linter, layers, types, the short tests and the longer ones
     python start.py refresh              writes anew what is generated: pages, schemas, examples
@@ -46,7 +45,7 @@ APP_REQUIREMENTS = "requirements.txt"
 TEST_REQUIREMENTS = "requirements-dev.txt"  # takes in the app's
 TYPED = ["app.py", "page.py", "advise.py", "start.py", "hatch_build.py", "hyperv_ha_advisor"]
 TYPED += ["cli", "screens", "documents", "diagrams", "knowledge", "facts", "tools", "benchmarks"]
-FIRST_RUN = "not slow and not powershell and not sweep"
+FIRST_RUN = "not slow and not release"
 STAMP = "installed.txt"
 FIRST_PORT = 8501
 INTERRUPTED = 130
@@ -344,7 +343,7 @@ def streamlit_arguments(arguments: "list[str]", environ: "dict[str, str]") -> "l
 def pytest_arguments(arguments: "list[str]") -> "list[str]":
     """Compose pytest's arguments: a process for each processor, unless something else is said."""
     rest = [argument for argument in arguments if argument != "--slow"]
-    chosen = [] if rest == arguments else ["-m", "slow"]
+    chosen = [] if rest == arguments else ["-m", "slow and not release"]
     alone = any(argument.startswith(("-n", "--numprocesses", "--pdb")) for argument in rest)
     together = [] if alone else ["-n", "auto", "--dist", "worksteal"]
     return ["-m", "pytest", *together, *chosen, *rest]

@@ -1,72 +1,42 @@
-"""What all tests share: which of them run where, and what they must not leave to each other."""
+"""What all tests share: their options, and what they must not leave to each other."""
 
 import gc
-import os
 import sys
 from collections.abc import Generator, Iterator
-from pathlib import Path
 from types import ModuleType
 
 import pytest
 from hypothesis import settings
 
 from knowledge.reasoning.advisor import forget
-from start import FIRST_RUN
-from tests.ci_parts import BROWSER_PARTS, PARTS, mark_repeats, may_hold, part_of
 from tests.support import each, finished_designs
 from tests.support.long_proofs import FULL
 
 # a failed `assert` of a shared check shows its values, as in a test
-for package in ("browser", "designs", "inputs", "jobs", "knowledge", "outputs", "screens"):
+for package in ("browser", "designs", "inputs", "jobs", "knowledge", "outputs", "screens", "walk"):
     pytest.register_assert_rewrite(f"tests.support.{package}")
+pytest.register_assert_rewrite("tests.support.released_files")
 
 # one commit is judged alike each time; the long form goes looking for new examples
 settings.register_profile("same-every-time", derandomize=True, deadline=None)
 settings.register_profile("looking", deadline=None)
 settings.load_profile("looking" if FULL else "same-every-time")
 
-_BROWSER = Path(__file__).parent / "browser"
-
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--only", default="", help="check only subjects with this in their name")
-    parser.addoption("--part", choices=PARTS, help="run one part of CI (tests/ci_parts.py)")
+    parser.addoption("--no-skips", action="store_true", help="let a test fail if it is skipped")
 
 
 def pytest_configure(config: pytest.Config) -> None:
     gc.set_threshold(50_000, 10, 10)  # with the freezing below, this saves a sixth of the time
     each.only = config.getoption("--only")
-    if config.getoption("--part"):
-        config.option.markexpr = ""
 
 
-def _has_browser(config: pytest.Config) -> bool:
-    return os.environ.get("ADVISOR_BROWSER") == "1" or config.getoption("--part") in BROWSER_PARTS
-
-
-def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Import no file whose tests would all be left out."""
-    if collection_path == _BROWSER:
-        wanted = _has_browser(config) or any("browser" in path for path in config.args)
-        return None if wanted else True
-    part = "quick" if config.option.markexpr == FIRST_RUN else config.getoption("--part")
-    if part and collection_path.match("test_*.py") and not may_hold(collection_path, part):
-        return True
-    return None
-
-
-@pytest.hookimpl(tryfirst=True)  # before `-m` selects by the marks
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Select by ``--part`` and ``--only``, and skip what drives a browser unless asked for."""
-    mark_repeats(items)
-    if part := config.getoption("--part"):
-        items[:] = [item for item in items if part_of(item) == part]
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """With ``--only``, keep the tests that check many subjects."""
     if each.only:
         items[:] = [item for item in items if hasattr(getattr(item, "function", None), "about")]
-    if not _has_browser(config):
-        for item in items:
-            if item.get_closest_marker("browser"):
-                item.add_marker(pytest.mark.skip(reason="drives a browser; set ADVISOR_BROWSER=1"))
 
 
 @pytest.hookimpl(wrapper=True)
@@ -75,8 +45,7 @@ def pytest_runtest_makereport(
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """A test that CI skips is run by nothing, so there a skip is a failure."""
     report = yield
-    excused = hasattr(report, "wasxfail") or item.get_closest_marker("needs_outside_files")
-    if report.skipped and item.config.getoption("--part") and not excused:
+    if report.skipped and item.config.getoption("--no-skips") and not hasattr(report, "wasxfail"):
         report.outcome = "failed"
         report.longrepr = f"skipped, but CI has to run it: {report.longrepr}"
     return report

@@ -74,8 +74,7 @@ def test_a_decision_without_an_acceptable_option_is_in_the_way() -> None:
     assert found == (Obstacle("none", "P", "second_copy/workload:P", ""),)
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("command", COMMANDS)
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_every_command_speaks_both_languages(
@@ -90,7 +89,7 @@ def test_every_command_speaks_both_languages(
         assert japanese == (language == "ja") or command in ("report", "why")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_cannot_be_met_gives_1_and_the_advice_all_the_same(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -221,8 +220,7 @@ def test_why_follows_one_decision_down_to_the_answers(
     assert "(PRINT)\n" not in told  # a decision it does not rest on
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("more", [[], ["--full"]])
 def test_why_takes_the_plain_name_of_a_system_or_site(
     more: list[str], capsys: pytest.CaptureFixture[str]
@@ -289,8 +287,7 @@ def test_the_language_is_that_of_the_system_unless_said(
     assert "no problems found" in capsys.readouterr().out
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_bundle_holds_everything_and_is_the_same_every_time(tmp_path: Path) -> None:
     one, other = tmp_path / "one.zip", tmp_path / "other.zip"
     for target in (one, other):
@@ -315,9 +312,8 @@ def test_the_bundle_holds_everything_and_is_the_same_every_time(tmp_path: Path) 
         assert {entry.date_time for entry in archive.infolist()} == {(1980, 1, 1, 0, 0, 0)}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
-@pytest.mark.parametrize("encoding", ["cp932", pytest.param("ascii", marks=pytest.mark.slow)])
+@pytest.mark.release
+@pytest.mark.parametrize("encoding", ["cp932", pytest.param("ascii", marks=pytest.mark.release)])
 def test_what_is_written_is_utf_8_whatever_the_console_speaks(encoding: str) -> None:
     plain = run("report", FCI, "--lang", "ja")
     other = run("report", FCI, "--lang", "ja", PYTHONIOENCODING=encoding)

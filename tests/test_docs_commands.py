@@ -10,7 +10,7 @@ import pytest
 from advise import main
 from tests.support.inputs.edited_workbook import EditedWorkbook
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 ROOT = Path(__file__).parents[1]
@@ -44,7 +44,7 @@ def test_the_readme_has_commands():
     assert "import" in {example[0] for example in examples_in(ROOT / "README.md")}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_readme_quotes_the_rationale_of_its_example(tmp_path, monkeypatch):
     shutil.copytree(ROOT / "examples", tmp_path / "examples")
     monkeypatch.chdir(tmp_path)

@@ -64,8 +64,7 @@ def _told(text: str) -> dict[str, str]:
     return texts("name", _design(text))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_is_committed_is_what_the_program_says() -> None:
     assert stale() == [], "python start.py refresh"
     assert {path.name for path in (ROOT / "docs" / "examples").iterdir()} == {
@@ -101,14 +100,13 @@ def test_the_samples_are_what_the_command_of_the_readme_writes(
     assert output.read_bytes() == (samples / output.name).read_bytes(), "python start.py refresh"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_drawing_changes_unnoticed() -> None:
     known = drawing_digests.FILE.read_text(encoding="utf-8")
     assert drawing_digests.digests() == known, "look at them, then: python start.py refresh"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", HASH_SEEDS)
 def test_the_bytes_are_the_same_in_every_process(seed: int) -> None:
     """With other seeds of hashes, and where the console speaks Japanese of old."""
@@ -126,8 +124,7 @@ def test_the_bytes_are_the_same_in_every_process(seed: int) -> None:
         assert [*found[str(path)].values()] == [*here.values()], path.stem
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_command_line_says_the_same_on_a_console_of_old() -> None:
     told = subprocess.run(
         [sys.executable, str(ROOT / "advise.py"), "json", str(EXAMPLES[0])],
@@ -139,8 +136,7 @@ def test_the_command_line_says_the_same_on_a_console_of_old() -> None:
     assert told.stdout == said.encode("utf-8")
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(SHUFFLES))
 @pytest.mark.parametrize(
     "path", EXAMPLES if FULL else thinned(UNSIZED, 2), ids=lambda path: path.stem
@@ -150,8 +146,7 @@ def test_the_order_of_sites_and_workloads_does_not_matter(path: Path, seed: int)
     assert texts("name", in_another_order(_design(text), seed)) == _told(text)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(SHUFFLES))
 def test_nor_does_it_with_answers_unknown(seed: int) -> None:
     """What the searches find in any order is tested with the examples."""

@@ -142,7 +142,7 @@ def test_only_an_off_site_copy_is_a_backup_or_in_azure(keeps, traits):
         parse_copy_kinds({"new": entry})
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_code_names_a_kind_of_copy_only_for_what_is_its_own():
     """Ask for a trait instead, or enter the file above with its reason."""
     ids = [
@@ -163,8 +163,7 @@ def test_code_names_a_kind_of_copy_only_for_what_is_its_own():
     assert found == {path for paths in MAY_NAME_A_COPY.values() for path in paths}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_invented_kinds_pass_through_every_output_with_their_own_figures():
     command = [sys.executable, "-m", "tests.support.invented_kinds"]
     run = subprocess.run(command, cwd=Path(__file__).parents[1], capture_output=True, check=False)

@@ -41,7 +41,7 @@ from tests.support.large_design import (
     main,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 ROOT = Path(__file__).parent.parent
@@ -208,7 +208,7 @@ def test_no_site_stays_standalone(advice: Advice, site: str) -> None:
     }.get(site, ("host-cluster",))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_report_and_hearing_sheet_name_everything(
     texts: dict[str, str], design: Design, language: str
@@ -236,7 +236,7 @@ def test_every_view_draws(advice: Advice, texts: dict[str, str], view: str, lang
     assert all(site in dot for site in sites)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_json_is_as_published(texts: dict[str, str]) -> None:
     schema = json.loads((ROOT / "docs/schemas/advice.schema.json").read_text(encoding="utf-8"))
     data = json.loads(texts["json"])
@@ -249,7 +249,7 @@ def test_the_json_is_as_published(texts: dict[str, str]) -> None:
     assert problems == []
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_bytes_are_the_same_in_every_process(texts: dict[str, str]) -> None:
     program = (
         "import sys; from tests import test_large_design as t;"

@@ -43,8 +43,7 @@ def python(tmp_path):
     return run
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_bundle_holds_what_can_still_be_made(python, tmp_path):
     bundle = tmp_path / "bundle.zip"
     arguments = ["advise.py", "bundle", DESIGN, "--lang=en", "-o", bundle]
@@ -62,7 +61,7 @@ def test_the_bundle_holds_what_can_still_be_made(python, tmp_path):
     } <= names
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("library", "arguments"),
     [
@@ -77,8 +76,7 @@ def test_a_verb_that_needs_the_library_says_so(python, tmp_path, library, argume
     assert "DLL load failed" in result.stderr
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_screen_still_opens(python):
     result = python("python_calamine pygraphviz lxml numpy pandas pyarrow PIL", "-c", EVERY_TAB)
     assert result.returncode == 0, result.stderr

@@ -87,13 +87,13 @@ def test_the_changelog_names_every_past_release():
     assert {"1.0.0", *(f"1.{minor}" for minor in range(1, 13))} <= _RELEASES
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_past_release_is_named_outside_the_migration_package():
     named = {name: releases_named(name, text) for name, text in sources().items()}
     assert len(named) > 1000
     assert {name: found for name, found in named.items() if found} == {}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_further_module_calls_the_migration_package():
     assert {name for name, text in sources().items() if "from facts.migration" in text} <= CALLERS

@@ -109,8 +109,7 @@ def found():
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_renderer_judges_again():
     slips = [
         f"{file}:{line} {kind}" for kind, file, line in found() if file not in EXCEPTIONS[kind]
@@ -118,7 +117,7 @@ def test_no_renderer_judges_again():
     assert not slips, "Move these into knowledge/briefing:\n" + "\n".join(slips)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_exception_is_still_needed():
     allowed = {(kind, file) for kind, files in EXCEPTIONS.items() for file in files}
     assert not allowed - {(kind, file) for kind, file, _ in found()}

@@ -63,17 +63,16 @@ ROUND_TRIPS = {
 }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "form", ["file", "draft", pytest.param("workbook", marks=pytest.mark.slow)]
+    "form", ["file", "draft", pytest.param("workbook", marks=pytest.mark.release)]
 )
 def test_the_largest_design_is_read_back(form):
     same = ROUND_TRIPS[form](largest_design()) == largest_design()
     assert same  # a diff of this size would take minutes
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_workbook_past_a_limit_is_refused_by_name():
     design = Design(sites=tuple(Entity(f"site {number}") for number in range(61)))
     result = read_questionnaire("h.xlsx", questionnaire_workbook("en", design), "en")
@@ -87,7 +86,7 @@ def test_a_signature_too_many_is_noticed_before_it_is_stored():
     assert not within_limits(Design(signed=(signature,) * 101))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_parser_for_large_files_reads_any_name(monkeypatch):
     monkeypatch.setattr(strict_yaml, "LIBYAML_FROM", 0)
     for name in HOSTILE_TEXTS:

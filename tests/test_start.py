@@ -269,9 +269,9 @@ def test_option(arguments: list[str], value: str) -> None:
     [
         ([], [*SIDE_BY_SIDE]),
         (["-k", "storage"], [*SIDE_BY_SIDE, "-k", "storage"]),
-        (["--slow", "-x"], [*SIDE_BY_SIDE, "-m", "slow", "-x"]),
+        (["--slow", "-x"], [*SIDE_BY_SIDE, "-m", "slow and not release", "-x"]),
         (["-n0"], ["-n0"]),
-        (["-n", "3", "--slow"], ["-m", "slow", "-n", "3"]),
+        (["-n", "3", "--slow"], ["-m", "slow and not release", "-n", "3"]),
         (["--pdb"], ["--pdb"]),
     ],
 )

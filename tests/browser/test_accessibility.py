@@ -16,8 +16,6 @@ from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, screens_offer
 from tests.support.browser.tour import tour
 from tests.support.long_proofs import thinned
 
-pytestmark = pytest.mark.browser
-
 SPACING = """
 * { line-height: 1.5 !important; letter-spacing: 0.12em !important;
     word-spacing: 0.16em !important; }
@@ -35,9 +33,9 @@ CLIPPED = """() => [...document.querySelectorAll(".stMain *, .stSidebar *")]
     ("language", "theme"),
     [
         ("ja", "light"),
-        pytest.param("en", "dark", marks=pytest.mark.slow),
-        pytest.param("ja", "dark", marks=pytest.mark.slow),
-        pytest.param("en", "light", marks=pytest.mark.slow),
+        pytest.param("en", "dark", marks=pytest.mark.release),
+        pytest.param("ja", "dark", marks=pytest.mark.release),
+        pytest.param("en", "light", marks=pytest.mark.release),
     ],
 )
 def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> None:
@@ -47,14 +45,14 @@ def test_no_rule_is_violated(open_page: OpenPage, language: str, theme: str) -> 
     none_in(found)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_nothing_scrolls_sideways_on_a_laptop(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
     none_in({where: page.evaluate(CUT_OFF) + sideways(page) for where in tour(page, language)})
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 @pytest.mark.parametrize("size", thinned([(390, 844), (320, 256)], 2), ids=["phone", "400 percent"])
 def test_the_advice_can_be_read_on_a_narrow_screen(
@@ -78,7 +76,7 @@ def test_the_advice_can_be_read_on_a_narrow_screen(
     none_in(found)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_nothing_is_cut_off_where_the_reader_spaces_the_text(
     open_page: OpenPage, language: str

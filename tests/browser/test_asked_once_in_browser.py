@@ -7,7 +7,7 @@ from facts.question_bank import by_id
 from tests.support.browser.driver import design_of
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def test_presets_follow_a_backup_and_one_growth_serves_a_branch_too(open_page):

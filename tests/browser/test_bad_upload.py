@@ -16,8 +16,6 @@ from tests.support.inputs.bad_input import BAD_INPUT
 from tests.support.inputs.hostile_texts import DIRECTION, DRAWING, MARKDOWN, MARKUP
 from tests.support.screens.screen_driver import example
 
-pytestmark = pytest.mark.browser
-
 CASES = ("alias bomb", "UTF-16", "markup as a word", "key that turns the line", "near: key")
 HOSTILE = """\
 schema: 1
@@ -26,7 +24,7 @@ workloads: [{{name: {workload}, site: {site}, product: print-server}}]
 """
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_bad_files_are_refused_and_the_draft_stays(open_page: OpenPage, tmp_path: Path) -> None:
     page = open_page("en")
     open_example(page, "en", "two-workgroup-hosts-2022")
@@ -44,7 +42,7 @@ def test_bad_files_are_refused_and_the_draft_stays(open_page: OpenPage, tmp_path
     assert design_of(page, "en") == example("two-workgroup-hosts-2022")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_file_of_hostile_names_is_shown_as_it_reads(open_page: OpenPage, tmp_path: Path) -> None:
     page = open_page("en")
     for site, workload in ((MARKUP[1], MARKDOWN[1]), (DIRECTION[0], DRAWING[0])):

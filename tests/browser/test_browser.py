@@ -36,8 +36,6 @@ from tests.support.browser.driver import (
 from tests.support.paths import ROOT
 from tests.support.screens.screen_driver import example
 
-pytestmark = pytest.mark.browser
-
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_from_a_blank_page_to_the_report(open_page: OpenPage, language: str) -> None:
@@ -57,7 +55,7 @@ def test_from_a_blank_page_to_the_report(open_page: OpenPage, language: str) -> 
     assert page.locator("html").get_attribute("lang") == language
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_a_verdict_opens_to_its_reason_and_its_source(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
@@ -76,7 +74,7 @@ def test_a_verdict_opens_to_its_reason_and_its_source(open_page: OpenPage, langu
     expect(option).to_contain_text(phrase("certainty.stated", language))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_the_drawing_is_shown_with_an_alternative_text(open_page: OpenPage, language: str) -> None:
     page = open_page(language)
@@ -86,7 +84,7 @@ def test_the_drawing_is_shown_with_an_alternative_text(open_page: OpenPage, lang
     assert image.evaluate("one => one.complete && one.naturalWidth > 300")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_design_file_goes_down_and_up_again(open_page: OpenPage, tmp_path: Path) -> None:
     page = open_page("ja")
     open_example(page, "ja", "two-workgroup-hosts-2022")
@@ -100,7 +98,7 @@ def test_the_design_file_goes_down_and_up_again(open_page: OpenPage, tmp_path: P
     assert design_of(other, "en") == example("two-workgroup-hosts-2022")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_what_is_not_answered_yet_is_not_answered_after_a_refresh(open_page: OpenPage) -> None:
     page = open_page("en")
     choose(page, by_id("site")["host_count"].title["en"], "4")
@@ -110,7 +108,7 @@ def test_what_is_not_answered_yet_is_not_answered_after_a_refresh(open_page: Ope
     expect(page.locator(".st-key-first-words")).not_to_contain_text("Number of hosts")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_language_can_be_switched_at_any_moment(open_page: OpenPage) -> None:
     page = open_page("ja")
     open_example(page, "ja", "fci-on-vhd-set-2019")
@@ -128,7 +126,7 @@ def test_the_language_can_be_switched_at_any_moment(open_page: OpenPage) -> None
     assert design_of(page, "en") == before, "the language outlives a refresh as well"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_duration_can_be_typed(open_page: OpenPage) -> None:
     page = open_page("ja")
     open_example(page, "ja", "fci-on-vhd-set-2019")
@@ -147,7 +145,7 @@ def test_a_duration_can_be_typed(open_page: OpenPage) -> None:
             assert design_of(page, "ja").workloads[0].answers["tolerated.outage"] == kept
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_network_can_be_planned(open_page: OpenPage) -> None:
     page = open_page("ja")
     open_example(page, "ja", "fci-on-vhd-set-2019")
@@ -193,7 +191,7 @@ def test_hostile_names_are_text_and_fetch_nothing(open_page: OpenPage, tmp_path:
 
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
-@pytest.mark.slow  # test_accessibility.py checks every screen in each run
+@pytest.mark.release  # test_accessibility.py checks every screen in each run
 def test_no_accessibility_rule_is_violated(open_page: OpenPage, language: str) -> None:
     # It reads a file without saying the encoding when it is imported, which other runs forbid.
     from axe_playwright_python.sync_playwright import Axe

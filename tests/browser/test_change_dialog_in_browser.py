@@ -11,11 +11,11 @@ from tests.support.browser.keyboard import Keyboard
 from tests.support.browser.user import User
 from tests.support.designs.hospital import DATABASE, HOSPITAL, SITE
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 @pytest.mark.parametrize(
-    ("language", "theme"), [("ja", "light"), pytest.param("en", "dark", marks=pytest.mark.slow)]
+    ("language", "theme"), [("ja", "light"), pytest.param("en", "dark", marks=pytest.mark.release)]
 )
 def test_a_box_keeps_the_proposed_availability_group(open_page, language, theme):
     page = hospital(open_page, language, viewport=NARROW, color_scheme=theme)

@@ -18,7 +18,6 @@ from tests.support.designs.first_jobs import HEALTH_CHECK, REQUESTS, rvtools_exp
 from tests.support.jobs.existing_cluster import EXISTING_CLUSTER
 from tests.support.screens.screen_driver import plain
 
-pytestmark = pytest.mark.browser
 SIZED = "switches: 1\n  volume_gb: 4000"
 IS_UNCOVERED = """(button) => {
   const { x, y, width, height } = button.getBoundingClientRect();
@@ -76,7 +75,7 @@ def review_and_sign(user):
     return rationale
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_new_design_with_a_guest_cluster_and_replicas_is_decided_and_signed(open_page):
     user = user_with(open_page, "en", REQUESTS)
     expect(widget(user.page, "decisions-head")).to_contain_text("0 of 4 decided")
@@ -105,7 +104,7 @@ def test_a_health_check_in_japanese_is_decided_with_a_change_of_mind_and_signed(
     assert "増設メモリ" in review_and_sign(user)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_review_and_sign_is_in_view_after_the_last_row_of_a_long_list(open_page):
     user = user_with(open_page, "en", EXISTING_CLUSTER.replace("switches: 1", SIZED))
     user.apply_changes()
@@ -119,7 +118,7 @@ def test_review_and_sign_is_in_view_after_the_last_row_of_a_long_list(open_page)
         assert button.evaluate(IS_UNCOVERED)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_an_rvtools_export_is_imported_and_its_servers_are_reused_and_signed(open_page):
     user = User(open_page("en", answers=False), "en")
     page, export = user.page, rvtools_export()
@@ -146,7 +145,7 @@ def test_an_rvtools_export_is_imported_and_its_servers_are_reused_and_signed(ope
     assert design_of(page, "en").sites[0].answers["volume_gb"] == 20 * 10**12 // 2**30
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(("width", "is_stacked"), [(683, True), (960, True), (1100, False)])
 def test_the_list_and_the_diagram_are_stacked_in_a_narrow_window(open_page, width, is_stacked):
     page = user_with(open_page, "en", HEALTH_CHECK).page

@@ -20,7 +20,7 @@ from tests.support.browser.driver import (
 from tests.support.browser.hospital_page import NARROW
 from tests.support.screens.screen_driver import example
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 PROJECT = ":smile: :material/home: :red[x] www.example.com a -> b <b>c</b> $d$"
 
@@ -38,7 +38,7 @@ def documents(open_page, tmp_path, language, **options):
 
 
 @pytest.mark.parametrize(
-    ("language", "theme"), [("ja", "light"), pytest.param("en", "dark", marks=pytest.mark.slow)]
+    ("language", "theme"), [("ja", "light"), pytest.param("en", "dark", marks=pytest.mark.release)]
 )
 def test_the_page_shows_the_file_with_its_picture(open_page, tmp_path, language, theme):
     page = documents(open_page, tmp_path, language, color_scheme=theme)

@@ -12,7 +12,7 @@ from tests.support.browser.accessibility import violations
 from tests.support.browser.driver import OpenPage, at_rest, open_example, settle, tab, widget
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 STEM = "reference-design-2022"
 
 

@@ -10,9 +10,6 @@ from tests.support.browser.keyboard import Keyboard
 from tests.support.browser.user import User
 from tests.support.screens.screen_driver import plain
 
-pytestmark = pytest.mark.browser
-
-SLOW = pytest.mark.slow
 MAIL = "Exchange Server"
 REASON = {"en": "snapshot", "ja": "スナップショット"}
 DECLINED = {"en": "cannot use Hyper-V Replica", "ja": "Hyper-V レプリカを使用できない"}
@@ -37,8 +34,8 @@ def check_signed_rationale(user, rationale):
     assert any(MAIL in line and REASON[user.language] in line for line in summary_chapter)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=SLOW)])
+@pytest.mark.release
+@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=pytest.mark.release)])
 def test_the_request_is_refused_and_stays_in_the_signed_rationale(open_page, language):
     page = open_page(language, answers=False)
     user = User(page, language)
@@ -65,8 +62,8 @@ def test_the_request_is_refused_and_stays_in_the_signed_rationale(open_page, lan
     check_signed_rationale(user, downloaded(page, "report", language)[1].decode("utf-8"))
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=SLOW)])
+@pytest.mark.release
+@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=pytest.mark.release)])
 def test_the_request_by_keyboard(open_page, language):
     page = open_page(language, answers=False)
     user, keyboard = User(page, language), Keyboard(page)

@@ -7,7 +7,6 @@ from benchmarks.harness import servers
 from knowledge.text.catalogue import phrase
 from tests.support.browser import driver
 
-pytestmark = pytest.mark.browser
 FAILING = """
 import sys
 sys.path.insert(0, {root!r})
@@ -19,7 +18,7 @@ page.show_page()
 """
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_failed_download_says_so_and_a_good_one_does_not(contexts, tmp_path):
     script = tmp_path / "failing.py"
     script.write_text(FAILING.format(root=str(servers.ROOT)), encoding="utf-8", newline="\n")

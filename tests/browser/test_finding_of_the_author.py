@@ -8,12 +8,10 @@ from tests.support.browser.user import User
 from tests.support.designs.authored_design import DESIGN
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.browser
-
 ISSUE, ADVICE = "All hosts share <b>one</b> UPS.", "Install a *second* UPS."
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_finding_is_typed_corrected_agreed_and_printed(open_page, tmp_path):
     (file := tmp_path / "design.yaml").write_text(DESIGN, encoding="utf-8")
     page = open_page("en", answers=False)

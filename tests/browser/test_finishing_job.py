@@ -9,8 +9,6 @@ from tests.support.browser.user import User
 from tests.support.designs.authored_design import DESIGN
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.browser
-
 BACKGROUND, REMARK = "The lease ends in <b>May</b>.", "=We patch on *Sundays*."
 
 
@@ -24,7 +22,7 @@ def opened_with(open_page, content, file):
     return page
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_two_decisions_are_answered_and_the_signed_file_gives_the_same_bytes(open_page, tmp_path):
     page = opened_with(open_page, DESIGN.encode(), tmp_path / "draft.yaml")
     fields = unfold(page, "own-words")

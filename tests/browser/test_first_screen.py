@@ -21,7 +21,7 @@ from tests.support.browser.driver import (
 )
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 SHORT = """\
 schema: 1

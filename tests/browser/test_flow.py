@@ -27,7 +27,7 @@ from tests.support.browser.driver import (
 from tests.support.screens.screen_driver import example
 from tests.support.screens.widget_keys import key_of_place
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 MAX_CHANGES, MAX_ANSWERS = 25, 5
 
@@ -114,7 +114,7 @@ def test_three_answers_bring_the_first_recommendation(open_page: OpenPage, langu
     assert hand.changed == 3 <= MAX_ANSWERS
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_small_design_takes_few_changes(open_page: OpenPage, language: str) -> None:
     """One site, two hosts with iSCSI storage, three workloads with a requirement or two each."""
@@ -216,7 +216,7 @@ def test_a_new_workload_can_be_named_at_once(open_page: OpenPage) -> None:
     expect(hand.widget(f"{key_of_place(added)}\nname").get_by_role("textbox")).to_be_focused()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_group_closes_the_long_one_above_it_and_stays_in_sight(open_page: OpenPage) -> None:
     hand = Hand(open_page("en"), "en")
     open_example(hand.page, "en", "fci-on-vhd-set-2019")

@@ -13,9 +13,6 @@ from tests.support.browser.user import User
 from tests.support.paths import ROOT
 from tests.support.screens.screen_driver import plain
 
-pytestmark = pytest.mark.browser
-
-SLOW = pytest.mark.slow
 SITE = by_id("site")
 ROLES = ("ad-domain-controller", "file-server", "sql-server", "web-server", "other")
 FIGURES = {"host_count": "2", "host_cores": "16", "host_installed_memory": "256"}
@@ -48,8 +45,8 @@ def check_result(user, rationale):
     assert {question: answers.get(question) for question in FACTS} == FACTS
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=SLOW)])
+@pytest.mark.release
+@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=pytest.mark.release)])
 def test_five_systems_and_three_faults_take_thirty_actions_at_most(open_page, language):
     page = open_page(language, answers=False)
     user = User(page, language)
@@ -83,7 +80,7 @@ def test_five_systems_and_three_faults_take_thirty_actions_at_most(open_page, la
     check_result(user, Path(download.value.path()).read_text(encoding="utf-8"))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_larger_host_is_entered_in_step_4(open_page):
     page = open_page("ja", answers=False)
     user = User(page, "ja")
@@ -102,7 +99,7 @@ def test_a_larger_host_is_entered_in_step_4(open_page):
     assert (answers["larger_hosts.count"], answers["larger_hosts.memory"]) == (1, 512)
 
 
-@SLOW
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_health_check_by_keyboard(open_page, language):
     page = open_page(language, answers=False)
@@ -138,7 +135,7 @@ def test_a_health_check_by_keyboard(open_page, language):
     check_result(user, Path(download.value.path()).read_text(encoding="utf-8"))
 
 
-@SLOW
+@pytest.mark.release
 def test_the_health_check_outlasts_a_reload_and_an_import(open_page):
     page = open_page("en", answers=False)
     user = User(page, "en")

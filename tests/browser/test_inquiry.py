@@ -32,7 +32,7 @@ from tests.support.browser.driver import (
 )
 from tests.support.screens.widget_keys import key_of_place
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 EXAMPLE = "two-workgroup-hosts-2022"
 DECISION = "second_copy/workload:LOGISTICS"

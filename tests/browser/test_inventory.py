@@ -12,7 +12,7 @@ from knowledge.text.catalogue import phrase
 from tests.support.browser.draft_of import draft_with
 from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, design_of, settle, widget
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 MAX_CLICKS = 15
 KNOWN = {

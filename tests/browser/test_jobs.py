@@ -16,7 +16,7 @@ from tests.support.browser.method_rows import open_why, row
 from tests.support.browser.user import User
 from tests.support.jobs.step_checks import fresh_advice
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def inventory(count):

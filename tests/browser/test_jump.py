@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from screens.questionnaire.goto_question import _SCRIPT
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 @pytest.fixture

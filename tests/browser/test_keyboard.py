@@ -23,8 +23,6 @@ from tests.support.browser.keyboard import MAX_STOPS, Keyboard
 from tests.support.browser.tour import EXAMPLE
 from tests.support.long_proofs import thinned
 
-pytestmark = pytest.mark.browser
-
 
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_everything_can_be_done_with_keys(open_page: OpenPage, language: str) -> None:
@@ -146,7 +144,7 @@ def test_a_list_and_a_window_close_with_escape(open_page: OpenPage) -> None:
     expect(page.get_by_role("option")).to_have_count(0)
 
 
-@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.slow)])
+@pytest.mark.parametrize("theme", ["light", pytest.param("dark", marks=pytest.mark.release)])
 @pytest.mark.parametrize(
     "place", thinned(["welcome", "overview", "why", "workloads", "architecture", "hand-over"], 3)
 )

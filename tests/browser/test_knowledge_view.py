@@ -8,7 +8,7 @@ from tests.support.browser.accessibility import violations
 from tests.support.browser.driver import JAPANESE_FIRST, open_example, settle, widget
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("language", JAPANESE_FIRST)]
+pytestmark = pytest.mark.parametrize("language", JAPANESE_FIRST)
 
 
 def follow(user, key):
@@ -19,7 +19,7 @@ def row(user, text):
     return user.page.get_by_role("row").filter(has_text=text)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_each_question_is_answered_within_three_clicks(open_page, language):
     user = User(open_page(language, answers=False), language)
     user.press("open-knowledge")
@@ -39,7 +39,7 @@ def test_each_question_is_answered_within_three_clicks(open_page, language):
         expect(row(user, name)).to_contain_text(phrase(answer, language))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_search_leads_to_a_rule_with_its_state_and_back(open_page, language):
     page = open_page(language, answers=False)
     user, words = User(page, language), widget(page, "knowledge-words").locator("input")

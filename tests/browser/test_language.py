@@ -24,8 +24,6 @@ from tests.support.browser.driver import (
 )
 from tests.support.browser.tour import tour
 
-pytestmark = pytest.mark.browser
-
 SAID = """() => {
   const texts = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -63,7 +61,7 @@ def plain(text: str) -> str:
     return re.sub(r"^\(|\)[;.]?$", "", text.replace("\u2060", ""))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_nothing_of_streamlit_is_english_on_a_japanese_page(open_page: OpenPage) -> None:
     page = open_page("ja")
     english, japanese = built_in("en"), built_in("ja")
@@ -76,7 +74,7 @@ def test_nothing_of_streamlit_is_english_on_a_japanese_page(open_page: OpenPage)
     assert len(replaced) > 12
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_nothing_is_japanese_on_an_english_page(open_page: OpenPage) -> None:
     page = open_page("en")
     allowed = {

@@ -7,7 +7,7 @@ from tests.support.browser import driver
 from tests.support.browser.user import User
 from tests.support.jobs.starts import padded_design
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def test_each_download_has_the_present_number_of_hosts(open_page, tmp_path):

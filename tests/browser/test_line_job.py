@@ -9,16 +9,14 @@ from tests.support.browser.user import User
 from tests.support.jobs.cures import text_of
 from tests.support.screens.screen_driver import plain
 
-pytestmark = pytest.mark.browser
-
 ENTERPRISE = ("sql_edition: standard", "sql_edition: enterprise")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("language", "values", "advice"),
     [
-        pytest.param("en", "from 50 to 200 Mbps", "link to 200 Mbps", marks=pytest.mark.slow),
+        pytest.param("en", "from 50 to 200 Mbps", "link to 200 Mbps", marks=pytest.mark.release),
         ("ja", "50 Mbps から 200 Mbps に", "200 Mbps に増速"),
     ],
 )

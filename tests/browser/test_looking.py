@@ -10,7 +10,7 @@ from screens.session.open_tab import STEPS, TAB_OF
 from tests.support.browser import driver
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def result(user):
@@ -47,7 +47,7 @@ def test_four_typical_machines_keep_their_cluster_until_the_limits_are_confirmed
     assert "standalone" in user.picture_text().lower()
 
 
-@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.release)])
 def test_an_opened_design_without_tiers_stays_as_it_is(open_page, tmp_path, seed):
     source = random.Random(seed)
     lines = ["schema: 1", "sites:", "- {name: A, host_release: 2025}"]

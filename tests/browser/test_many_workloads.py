@@ -15,7 +15,7 @@ from tests.support.browser.draft_of import file_of
 from tests.support.browser.driver import OpenPage, at_rest, design_of, open_example, settle, tab
 from tests.support.screens.screen_driver import example
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 EXAMPLE = "two-workgroup-hosts-2022"
 SITE = example(EXAMPLE).sites[0].name

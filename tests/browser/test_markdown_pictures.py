@@ -7,11 +7,10 @@ from markdown_it import MarkdownIt
 
 from tests.support.browser.driver import JAPANESE_FIRST, OpenPage, downloaded, open_example
 
-pytestmark = pytest.mark.browser
 WIDTHS = "images => Promise.all(images.map(image => image.decode().then(() => image.naturalWidth)))"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", JAPANESE_FIRST)
 def test_every_picture_of_the_download_is_shown(open_page: OpenPage, language: str) -> None:
     page = open_page(language, answers=False)

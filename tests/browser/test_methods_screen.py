@@ -18,7 +18,7 @@ from tests.support.browser.method_rows import open_why, opened_row, row
 from tests.support.browser.user import User
 from tests.support.long_proofs import thinned
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 DISKS = {"2012": ("iscsi", "virtual-fibre-channel", "smb3"), "2025": ("iscsi", "vhd-set")}
 
 

@@ -41,8 +41,6 @@ from tests.support.browser.kept_browser import (
 from tests.support.browser.other_version import slow_version, slowly_restoring_version
 from tests.support.screens.screen_driver import example
 
-pytestmark = pytest.mark.browser
-
 ROUNDS = 20
 DELAY_S = 0.5
 HOSTS = by_id("site")["host_count"].title
@@ -66,7 +64,7 @@ def half_a_second_after(page: Page, count: str) -> None:
 
 
 few_and_all_rounds = pytest.mark.parametrize(
-    "rounds", [3, pytest.param(ROUNDS, marks=pytest.mark.slow)]
+    "rounds", [3, pytest.param(ROUNDS, marks=pytest.mark.release)]
 )
 
 

@@ -32,7 +32,7 @@ from tests.support.browser.driver import (
 )
 from tests.support.screens.screen_driver import example
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def welcome(page: Page) -> None:

@@ -25,8 +25,6 @@ from tests.support.browser.kept_browser import KilledServer, field_of, killed_se
 from tests.support.browser.other_version import GONE, next_version
 from tests.support.screens.screen_driver import example
 
-pytestmark = pytest.mark.browser
-
 STEM = "fci-on-vhd-set-2019"
 HOSTS = by_id("site")["host_count"].title
 

@@ -16,12 +16,9 @@ from tests.support.browser.driver import (
 )
 from tests.support.browser.user import User
 
-pytestmark = pytest.mark.browser
-SLOW = pytest.mark.slow
 
-
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=SLOW)])
+@pytest.mark.release
+@pytest.mark.parametrize("language", ["en", pytest.param("ja", marks=pytest.mark.release)])
 def test_a_new_design_confirms_its_targets_decides_every_row_and_is_signed(open_page, language):
     page = open_page(language, answers=False)
     user = User(page, language)
@@ -48,9 +45,9 @@ def test_a_new_design_confirms_its_targets_decides_every_row_and_is_signed(open_
     assert "C. Kato" in rationale
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(
-    ("language", "theme"), [("ja", "dark"), pytest.param("en", "light", marks=SLOW)]
+    ("language", "theme"), [("ja", "dark"), pytest.param("en", "light", marks=pytest.mark.release)]
 )
 def test_a_health_check_is_decided_beside_its_diagram_and_signed(open_page, language, theme):
     page = open_page(language, answers=False, color_scheme=theme)

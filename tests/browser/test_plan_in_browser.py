@@ -9,11 +9,9 @@ from tests.support.browser.keyboard import Keyboard
 from tests.support.browser.user import User
 from tests.support.jobs.starts import FOLDER, stored_design
 
-pytestmark = pytest.mark.browser
 
-
-@pytest.mark.slow
-@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=pytest.mark.slow)])
+@pytest.mark.release
+@pytest.mark.parametrize("language", ["ja", pytest.param("en", marks=pytest.mark.release)])
 def test_four_changes_fit_and_are_applied_and_undone(open_page, language):
     page = open_page(language, answers=False)
     upload = widget(page, "welcome").locator("input[type=file]")
@@ -43,7 +41,7 @@ def test_four_changes_fit_and_are_applied_and_undone(open_page, language):
     assert design_of(page, language) == stored_design("four-shortages")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_risk_is_accepted_and_a_change_applied_by_keyboard(open_page, language):
     page = open_page(language, answers=False)

@@ -29,8 +29,6 @@ from tests.support.browser.driver import (
 )
 from tests.support.browser.watched_server import FAILING, WatchedServer, watched_server
 
-pytestmark = pytest.mark.browser
-
 BAD_FILE = """\
 schema: 1
 project: {mark}project

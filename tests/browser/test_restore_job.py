@@ -8,7 +8,7 @@ from knowledge.text.explanation import duration_text
 from tests.support.browser.driver import tab, widget
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def require_restore(user, role):
@@ -23,7 +23,7 @@ def require_restore(user, role):
 @pytest.mark.parametrize(
     ("language", "site", "yes", "cure"),
     [
-        pytest.param("en", "Site 1", "Yes", "from 14 to 30 days", marks=pytest.mark.slow),
+        pytest.param("en", "Site 1", "Yes", "from 14 to 30 days", marks=pytest.mark.release),
         ("ja", "サイト 1", "はい", "14 日から 30 日に"),
     ],
 )
@@ -50,7 +50,7 @@ def test_too_short_a_retention_is_reported_with_its_cure(open_page, language, si
 
 @pytest.mark.parametrize(
     ("language", "half_a_year"),
-    [pytest.param("en", "6 months", marks=pytest.mark.slow), ("ja", "6か月")],
+    [pytest.param("en", "6 months", marks=pytest.mark.release), ("ja", "6か月")],
 )
 def test_a_required_restore_ends_on_the_order_list(open_page, language, half_a_year):
     """300 GB with logs for 35 days and six monthly fulls: 0.322 * (9.95 + 6) / 1.6 = 3.2 TB."""

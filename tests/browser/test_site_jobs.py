@@ -13,7 +13,7 @@ from tests.support.browser.driver import at_rest, downloaded, tab, widget
 from tests.support.browser.user import User
 from tests.support.outputs.rationale import rows
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 
 def finish(user):

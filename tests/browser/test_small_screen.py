@@ -8,9 +8,6 @@ from tests.support.browser.hospital_page import hospital
 from tests.support.browser.user import User
 from tests.support.designs.hospital import SITE
 
-pytestmark = pytest.mark.browser
-
-
 SHIFT = """notice => {
     const top = () => document.querySelector(".st-key-result").getBoundingClientRect().top;
     const before = top();
@@ -27,7 +24,7 @@ def shift_by_notice(page):
     return widget(page, "changed").evaluate(SHIFT)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_buttons_and_page_stay_in_place_and_what_is_owned_is_one_choice(open_page):
     page = hospital(open_page, "ja")
     user = User(page, "ja")

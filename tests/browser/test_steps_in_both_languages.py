@@ -8,8 +8,6 @@ from tests.support.browser.draft_of import file_of
 from tests.support.browser.driver import at_rest, widget
 from tests.support.browser.user import User
 
-pytestmark = pytest.mark.browser
-
 CONTROLLER = {"en": "Domain controller", "ja": "ドメイン コントローラー"}
 _CUT_OFF = """table => [...table.querySelectorAll("input[placeholder]")].filter(field => {
     const pen = document.createElement("canvas").getContext("2d"), style = getComputedStyle(field);

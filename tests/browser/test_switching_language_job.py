@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.support.browser.driver import settle, tab, widget
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 
 ENGLISH_NAMES = re.compile("Site 1|DR site|Critical|Low priority")
 

@@ -8,7 +8,6 @@ from itertools import count, cycle
 from pathlib import Path
 from typing import NamedTuple
 
-import pytest
 from playwright.sync_api import expect
 
 from facts.answer_text import unit_name
@@ -32,8 +31,6 @@ from tests.support.browser.driver import (
 )
 from tests.support.browser.user import User
 from tests.support.designs.first_jobs import HEALTH_CHECK, OWNED_SERVERS
-
-pytestmark = pytest.mark.browser
 
 FIELDS = ".stTextInput input, .stTextArea textarea, .stNumberInput input"
 KEY_CLASSES = """(fields) => fields.map((field) =>

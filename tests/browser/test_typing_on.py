@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import expect
 
 from facts.design_file import parse
@@ -11,8 +10,6 @@ from tests.support.browser.driver import LOCALES, settle, widget
 from tests.support.browser.kept_browser import killed_server, takes_clicks
 from tests.support.browser.other_version import slow_version
 from tests.support.browser.user import User
-
-pytestmark = pytest.mark.browser
 
 
 def rename(user, first_name, name, entity="workload"):

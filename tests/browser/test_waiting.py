@@ -9,7 +9,7 @@ from facts.design_file import write
 from knowledge.text.catalogue import phrase
 from tests.support.browser import driver
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 ENDLESS = """
 import itertools, sys, time
 sys.path.insert(0, {root!r})

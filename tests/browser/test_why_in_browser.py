@@ -21,7 +21,7 @@ from tests.support.browser.driver import (
 from tests.support.browser.method_rows import opened_row
 from tests.support.browser.user import User
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 NARROW = {"width": 1280, "height": 800}
 DESIGN = """\
 schema: 1
@@ -47,7 +47,7 @@ def with_design(open_page, tmp_path, *workloads, site=STATED):
 
 
 @pytest.mark.parametrize(
-    ("language", "theme"), [pytest.param("en", "light", marks=pytest.mark.slow), ("ja", "dark")]
+    ("language", "theme"), [pytest.param("en", "light", marks=pytest.mark.release), ("ja", "dark")]
 )
 def test_one_click_shows_the_winner_its_rivals_and_the_rule_that_decided(
     open_page, language, theme

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from knowledge.text.catalogue import phrase
 from tests.support.browser.driver import at_rest, open_example, screens_offered, tab, widget
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.release
 CLIPPED = """() => [...document.querySelectorAll(
     '.stButtonGroup *, .stSelectbox input, .stMarkdownBadge, .stButton *')]
     .filter(node => node.clientWidth > 1 && node.scrollWidth > node.clientWidth + 1)

@@ -12,7 +12,6 @@ from tests.support.jobs.existing_cluster import EXISTING_CLUSTER, MEMORY
 
 DESIGN = Path("d.yaml")
 UNUSABLE = 2
-sweep = pytest.mark.sweep
 
 
 @pytest.fixture(autouse=True)
@@ -43,8 +42,7 @@ def refused(run, line):
     return errors
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_list_has_every_row_with_its_choices_and_writes_nothing(run):
     before = files()
     status, output, _ = run("choose d.yaml")
@@ -56,8 +54,7 @@ def test_the_list_has_every_row_with_its_choices_and_writes_nothing(run):
     assert files() == before
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_work_is_agreed_done_taken_back_and_withdrawn(run):
     _, output, _ = run("choose d.yaml 2 cure --remark Approved")
     assert "The choice is recorded in d.yaml." in output
@@ -77,8 +74,7 @@ def test_work_is_agreed_done_taken_back_and_withdrawn(run):
     assert "Approved" not in DESIGN.read_text(encoding="utf-8")
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_change_of_mind_replaces_the_settings_and_the_remark(run):
     run("choose d.yaml 2 cure --remark Approved")
     _, output, _ = run("choose d.yaml 2 cure-2")
@@ -88,8 +84,7 @@ def test_a_change_of_mind_replaces_the_settings_and_the_remark(run):
     assert load(DESIGN).design.sites[0].answers["host_count"] == 4
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_command_saves_what_the_function_returns_and_keeps_the_old_file(run):
     design = load(DESIGN).design
     (row,) = (row for row in listed_decisions(assess(design).advice) if row.number == MEMORY)
@@ -99,15 +94,14 @@ def test_the_command_saves_what_the_function_returns_and_keeps_the_old_file(run)
     assert EXISTING_CLUSTER.encode() in files().values()
 
 
-@sweep
+@pytest.mark.slow
 def test_another_output_leaves_the_design_alone(run):
     run("choose d.yaml 2 cure -o agreed.yaml")
     assert DESIGN.read_bytes() == EXISTING_CLUSTER.encode()
     assert memory(Path("agreed.yaml")) == (96, 192)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "told"),
     [
@@ -133,8 +127,7 @@ def test_bad_input_is_named_and_changes_nothing(run, arguments, told):
     assert told in refused(run, f"choose d.yaml {arguments}")
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_an_option_that_no_longer_fits_does_not_withdraw_the_decision(run):
     run("choose d.yaml 2 accept")
     design = load(DESIGN).design
@@ -149,8 +142,7 @@ def test_a_damaged_log_is_refused_by_name(run):
     assert "maybe" in refused(run, "choose d.yaml 1 cure")
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_stored_words_and_arguments_cannot_steer_the_terminal(run, capsys):
     run("choose d.yaml 2 cure")
     design = load(DESIGN).design
@@ -186,7 +178,7 @@ workloads:
 """
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("encoding", "choices"),
     [("utf-8", ["cure", "done", "not-done", "withdraw"]), ("cp932", ["accept", "cure-2"])],
@@ -207,7 +199,7 @@ def test_every_kind_of_choice_keeps_comments_and_spellings(run, encoding, choice
     assert DESIGN.read_bytes() == COMMENTED.encode(encoding)
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "language", "told"),
     [("check", "en", "names the site Leeds"), ("json", "ja", "サイト Leeds は設計に存在しない")],

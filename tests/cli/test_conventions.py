@@ -62,7 +62,7 @@ def test_without_a_verb_the_verbs_are_listed(run):
     assert "reference-design-2022.yaml" in run("examples")[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ["--variant 2 json d.yaml", "json --v=2 -- d.yaml"])
 def test_options_may_stand_anywhere_and_be_abbreviated(run, line):
     assert run(line) == run("json d.yaml --variant 2") != run("json d.yaml")
@@ -72,8 +72,7 @@ def second_variant():
     return taken(variants(load(DESIGN).design, DATE)[1].design)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", ["report", "json", "ask --all"])
 def test_release_equals_the_same_change_in_the_file(run, verb):
     Path("changed.yaml").write_bytes(DESIGN.read_bytes().replace(b"2025", b"2022"))
@@ -81,7 +80,7 @@ def test_release_equals_the_same_change_in_the_file(run, verb):
     assert result == run(f"{verb} changed.yaml") != run(f"{verb} d.yaml")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", ["drawio", "ask --all"])
 def test_variant_equals_taking_it_in_the_file(run, verb):
     Path("changed.yaml").write_bytes(write(second_variant()).encode())
@@ -89,14 +88,14 @@ def test_variant_equals_taking_it_in_the_file(run, verb):
     assert result == run(f"{verb} changed.yaml") != run(f"{verb} d.yaml")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_report_on_a_variant_orders_its_storage(run):
     report = run("report d.yaml --variant 2")[1]
     assert "storage system" in report
     assert "Capacity drive" not in report
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_variant_asked_for_is_signed_and_later_compared(run):
     run(f"sign d.yaml --name v --variant 2 --date {DATE}")
     assert parse(load(DESIGN).design.signed[0].design).design.sites == second_variant().sites
@@ -113,8 +112,7 @@ def test_the_release_asked_for_is_signed(run):
     assert "host_release: 2022" in load(DESIGN).design.signed[0].design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "option"),
     [
@@ -143,7 +141,7 @@ def test_check_reads_the_catalogue(run):
     assert "models.yaml" in errors
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_wildcards_are_expanded(run):
     Path("[dc]").mkdir()
     for name in ("WEB1", "WEB2", "~$WEB3"):
@@ -165,7 +163,7 @@ def test_an_internal_error_has_its_own_status(run, monkeypatch):
     assert "Traceback" in run("schema")[2]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_long_work_reports_progress_on_standard_error(monkeypatch, capsys):
     reported = threading.Event()
 
@@ -193,7 +191,7 @@ def test_a_pipe_that_would_garble_draws_a_warning(run, monkeypatch, code_page, o
     assert ("PowerShell" in run(f"check d.yaml {options}")[2]) == warned
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_reader_that_stops_early_is_no_error():
     command = [sys.executable, str(ROOT / "advise.py"), "examples", "--no-progress"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
@@ -201,7 +199,7 @@ def test_a_reader_that_stops_early_is_no_error():
         assert (process.stderr.read(), process.wait()) == (b"", 0)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "hint"),
     [

@@ -13,7 +13,7 @@ BLOCK = "# 本番の設計\nschema: 1\nsites:\n- {name: A, host_release: 2025, h
 EARLIER = '{name: v0, date: 2026-01-01, advised: "a: b", design: "schema: 1"}'
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "line",
     [
@@ -33,7 +33,7 @@ def test_an_input_is_never_replaced(run, line):
     assert {path: path.read_bytes() for path in Path().iterdir()} == before
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "line",
     [
@@ -65,7 +65,7 @@ def test_a_full_disk_leaves_the_design_intact(run, monkeypatch, line):
     assert "No space left" in errors
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp932"])
 @pytest.mark.parametrize("line_end", ["\n", "\r\n", "\r"])
 def test_signing_keeps_encoding_line_ends_and_comments(run, encoding, line_end):
@@ -81,7 +81,7 @@ def test_signing_keeps_encoding_line_ends_and_comments(run, encoding, line_end):
     assert [signature.name for signature in load(DESIGN).design.signed] == names
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("head", "tail"),
     [

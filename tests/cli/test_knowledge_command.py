@@ -22,7 +22,7 @@ def test_without_words_it_prints_four_tables(capsys, language):
     assert output(capsys, language=language).count("\n| --- ") == 4
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_record_has_states_only_with_a_design(capsys):
     plain = output(capsys, "Exchange", "Replica")
     assert "- If the product is Microsoft Exchange Server" in plain
@@ -38,7 +38,7 @@ def test_json_says_for_whom_a_rule_fired(capsys):
     assert "Exchange" in other["failing"]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_json_without_words_has_the_tables_and_every_record(capsys):
     data = json.loads(output(capsys, "--json", language="ja"))
     assert sorted(record["id"] for record in data["records"]) == sorted(guidance())

@@ -29,8 +29,7 @@ print(advise(parse({design!r}).design, "2026-12-29").decision("second_copy", "AP
 """
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("line", ["report d.yaml", "json unknown.yaml"])
 def test_the_output_is_the_same_without_any_mask_matcher(run, monkeypatch, line):
     Path("unknown.yaml").write_text(WITH_UNKNOWNS, encoding="utf-8")
@@ -43,8 +42,7 @@ def test_the_output_is_the_same_without_any_mask_matcher(run, monkeypatch, line)
     assert run(f"{line} --matcher masks") == usual
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_setting_of_the_app_chooses_the_network():
     program = WITHOUT_MASKS.format(design=WITH_UNKNOWNS)
     environment = {**os.environ, "ADVISOR_MATCHER": "rete"}

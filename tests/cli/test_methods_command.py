@@ -24,7 +24,7 @@ def methods(run):
     return lambda options="": run(f"methods m.yaml {options}")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_json_has_the_documented_keys_for_the_workload_asked_for(methods):
     status, output, _ = methods("--workload Mail --json")
     (workload,) = json.loads(output)["workloads"]
@@ -36,8 +36,7 @@ def test_json_has_the_documented_keys_for_the_workload_asked_for(methods):
     assert rows["site-loss", "hyper-v-replica"]["verdict"] == "not-supported"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_json_states_support_apart_from_the_verdict(methods):
     (mail, sql) = sorted(
         json.loads(methods("--json")[1])["workloads"], key=lambda table: table["names"] != ["Mail"]
@@ -62,8 +61,7 @@ def test_an_unknown_workload_is_refused_with_the_nearest_name(methods):
     assert "Mail" in errors
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_tables_say_what_is_not_needed_and_names_stay_text(methods, language):
     _, output, _ = methods(f"--lang {language}")
@@ -73,6 +71,6 @@ def test_the_tables_say_what_is_not_needed_and_names_stay_text(methods, language
     assert "[y](z)" not in output
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_why_says_that_the_deployment_is_open(run):
     assert phrase("methods.open-deployment", "en") in run("why d.yaml guest_layer/APP --full")[1]

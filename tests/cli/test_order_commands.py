@@ -32,7 +32,7 @@ def test_prices_enter_the_design_and_its_comments_stay(run):
         assert parse(write(design)).design == design
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("price", [-1, "ask", "1,5", Formula()])
 def test_a_bad_price_names_its_cell_and_changes_nothing(run, price):
     status, _, errors = quote(run, price)

@@ -31,8 +31,7 @@ def is_accepted(verb, name):
     return True
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_command_accepts_only_its_own_and_unknown_suffixes():
     known = FOREIGN.union(MARKDOWN, *TRUE_SUFFIXES.values())
     for verb in COMMANDS:

@@ -26,7 +26,7 @@ def add_machine(name):
         file.write(f"{name},2,8\n".encode())
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", COMMANDS)
 def test_every_verb_copies_foreign_and_edited_files_only(run, monkeypatch, verb):
     results = map(CommandOutput, "123")
@@ -40,8 +40,7 @@ def test_every_verb_copies_foreign_and_edited_files_only(run, monkeypatch, verb)
     assert (copies(), Path("out").read_bytes()) == ({b"foreign", b"2, edited"}, b"3")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("verb", ["report", "word", "assess", "order"])
 def test_the_documents_of_a_changed_design_leave_no_copies(run, verb):
     run(f"{verb} d.yaml -o out")
@@ -71,7 +70,7 @@ def test_an_updated_design_is_the_users_work(run):
     assert copies() == {updated}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_signature_is_not_lost_to_the_next_one(run):
     run("sign d.yaml --name v1 -o signed.yaml")
     first = Path("signed.yaml").read_bytes()

@@ -22,7 +22,7 @@ def run_without_packages(environment, folder, *arguments):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.skipif(sys.prefix == sys.base_prefix, reason="needs a virtual environment")
 def test_the_environment_gets_arguments_and_folder_and_returns_the_status(tmp_path):
     written = run_without_packages(sys.prefix, tmp_path, "schema", "-o", "設計 schema.json")
@@ -33,7 +33,7 @@ def test_the_environment_gets_arguments_and_folder_and_returns_the_status(tmp_pa
     assert "absent.yaml" in refused.stderr
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("state", ["absent", "empty"])
 def test_one_line_says_what_to_do_without_a_complete_environment(state, tmp_path):
     if state == "empty":

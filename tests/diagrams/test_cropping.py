@@ -40,7 +40,7 @@ def test_an_empty_stripe_keeps_a_margin_of_14_on_each_side():
     assert (list(map(levels, elements(cut))), cut.height) == ([[14, 114], [142, 242]], 256)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(6))
 def test_cutting_loses_nothing_and_leaves_no_wide_stripe(seed):
     advice = random_advice(seed, 1 + seed)
@@ -55,7 +55,7 @@ def test_cutting_loses_nothing_and_leaves_no_wide_stripe(seed):
     check_geometry(crop_empty_horizontal_stripes(VIEWS["physical"].pages(advice, "en")[0].canvas()))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_word_shows_one_row_in_less_than_the_height_of_a_slide():
     picture = Document(BytesIO(rationale_docx(random_advice(1, 1), "en"))).inline_shapes[0]
     assert picture.height / picture.width < 600 / 1600

@@ -25,16 +25,15 @@ from facts.visible_text import spell_out_invisible_characters
 from knowledge.reasoning.advisor import advise
 from knowledge.text.catalogue import LANGUAGES
 from tests.support.designs.drawn_designs import AS_OF, SVG, designs, protected_design
-from tests.support.long_proofs import examples
+from tests.support.long_proofs import examples, thinned
 from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.random_designs import random_design
 
 ROOT = Path(__file__).parents[2]
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
-@pytest.mark.parametrize("view", VIEWS)
+@pytest.mark.slow
+@pytest.mark.parametrize("view", thinned(VIEWS, 3))
 @examples(6)
 @given(design=designs(hostile=True), language=st.sampled_from(LANGUAGES))
 def test_hostile_names_stay_text(view: str, design: Design, language: str) -> None:
@@ -57,8 +56,7 @@ def test_hidden_characters_are_spelt_out() -> None:
     assert spell_out_invisible_characters(family) == family
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @examples(8)
 @given(design=designs(hostile=True))
 def test_bytes_do_not_depend_on_the_order(design: Design) -> None:
@@ -72,8 +70,7 @@ def test_bytes_do_not_depend_on_the_order(design: Design) -> None:
                 assert next(texts) == next(texts)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_bytes_do_not_depend_on_the_hash_seed() -> None:
     """Here it is drawn by lot; another process has one that is given."""
     program = (

@@ -15,7 +15,7 @@ REPLICA = "survive: {site: yes}, wishes: {second_copy: hyper-v-replica}"
 TWO_SITES = "sites: [{name: %s, host_release: 2025}, {name: %s, role: dr, host_release: 2025}]\n"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_controller_with_a_replica_and_a_partner_is_one_band_with_two_arrows():
     assessment = assessed(f"""{TWO_SITES % ("Works", "Far")}
 workloads:
@@ -32,7 +32,7 @@ workloads:
     check(assessment, failures=5)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_band_that_must_be_drawn_again_has_no_vms_the_second_time():
     hosts = "host_count: 1, host_release: 2025, local_controller: add"
     assessment = assessed(f"""
@@ -58,7 +58,7 @@ def blueprint():
     return assessed(TWO_SITES % ("Works", "Far") + workloads).blueprint
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "language", "label"),
     [

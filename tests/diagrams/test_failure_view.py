@@ -78,8 +78,7 @@ def test_machines_restart_where_the_storage_of_the_other_place_takes_over() -> N
     assert "automatic restart" in lines["APP"]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_whatever_can_fail_can_be_drawn(language: str) -> None:
     advices = [reference(), *(advise(random_design(seed), AS_OF) for seed in range(4))]

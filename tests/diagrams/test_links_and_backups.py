@@ -57,8 +57,7 @@ def test_a_planned_speed_to_azure_is_drawn_and_explained() -> None:
     assert "Planned change: WAN link 200 → 500 Mbps" in drawn(assessment, "note")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_speed_of_a_fix_is_drawn() -> None:
     after = assessment_of(after_first_cure(advice_on(text_of("hospital-with-slow-line"))))
     assert ordered_mbps(after) == [200]

@@ -87,7 +87,7 @@ def overlap(first, second):
     return across > 0 and min(first.bottom, second.bottom) > max(first.top, second.top)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("case", [*SITES, "mistakes", *range(12)])
 def test_every_port_is_drawn_once_and_all_text_is_legible(case, language):

@@ -45,7 +45,7 @@ def council():
     return recommended(parse(COUNCIL).design, AS_OF)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_first_page_has_both_sites_with_their_totals_and_all_clusters():
     picture = cached_diagram_of_advice(council(), "en")
     canvas = picture.canvas()
@@ -91,8 +91,7 @@ workloads:
     assert words(canvas, "band").count("replica not available") == 2
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_slides_of_a_failure_continue_until_every_system_is_shown():
     """Seven guest clusters and three other methods need more than the eight rows of a page."""
     shared_disk = "sql-server, deployment: fci, instances: 2, guest_storage: {vhd-set: yes}"
@@ -111,15 +110,13 @@ def test_the_slides_of_a_failure_continue_until_every_system_is_shown():
     assert [name for name in deployments if name not in said] == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(3))
 def test_the_overview_of_a_few_clusters_is_sound(seed):
     check(assessed(random_platforms(seed, clusters=(2, 1 + seed), systems=6)), failures=8)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(12))
 def test_the_overview_keeps_every_cluster_and_miss_when_its_rows_run_out(seed):
     clusters = (2 + seed % 5, 1 + seed % 4)

@@ -69,7 +69,7 @@ def test_a_page_with_some_of_the_sites_names_them(language: str, expected: list[
     assert titles(picture) == [f"{title}\u2002{totals[language]}" for title in expected]
 
 
-@pytest.mark.parametrize("branches", [1, 4, pytest.param(7, marks=pytest.mark.sweep)])
+@pytest.mark.parametrize("branches", [1, 4, pytest.param(7, marks=pytest.mark.slow)])
 def test_a_title_counts_the_sites_that_its_page_shows(branches: int) -> None:
     picture = star(branches)
     sites = ["Head", *(f"B{number}" for number in range(branches))]

@@ -29,46 +29,42 @@ EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
 SVG = "{http://www.w3.org/2000/svg}"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("path", EXAMPLES, lambda path: path.stem)
 def test_the_pictures_of_the_examples_are_sound(path):
     check(assessment_of(recommended(load(path).design, AS_OF)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(25))
 def test_the_pictures_of_random_designs_are_sound(seed):
     check(assessment_of(advise(random_design(seed), AS_OF)), failures=2)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("scenario", scenarios()[::25], lambda scenario: scenario.name)
 def test_the_pictures_of_some_scenarios_are_sound(scenario):
     check(assessment_of(advice_for(scenario.name)), failures=3)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @each("scenario", scenarios(), lambda scenario: scenario.name)
 def test_the_pictures_of_all_scenarios_are_sound(scenario):
     check(assessment_of(advice_for(scenario.name)), failures=3)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_design_of_200_workloads_at_four_sites_stays_sound():
     check(assessment_of(advise(large_design(), AS_OF)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(12))
 def test_every_claim_holds_for_each_of_up_to_twenty_systems(seed):
     check(assessment_of(random_advice(seed)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(12))
 def test_systems_share_a_band_only_on_a_page_that_is_full(seed):
     picture = Diagram(assessment_of(random_advice(seed)), "en")
@@ -78,27 +74,26 @@ def test_systems_share_a_band_only_on_a_page_that_is_full(seed):
             assert len(page.rows) >= 5 or len(picture.pages) > 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(4))
 def test_storage_and_witnesses_are_drawn_where_they_stand(seed):
     check(assessed(random_platforms(seed, clusters=[1] * (1 + seed), systems=4)), failures=6)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("name", DESIGNS)
 def test_buildings_azure_backup_and_a_third_copy_are_sound(name):
     check(assessed(DESIGNS[name]))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(4))
 def test_sites_may_copy_to_each_other_in_any_pattern(seed):
     design = parse(f"schema: 1\n{random_copying(seed, 4 + 3 * seed)}").design
     check(assessment_of(advise(design, AS_OF)), failures=3)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("name", HOSTILE_TEXTS[::3], ascii)
 def test_hostile_names_stay_text(name):
     site = Entity(name, {"host_release": "2022", "host_count": 2, "shared_storage.iscsi": "yes"})
@@ -131,7 +126,7 @@ def test_the_switches_drawn_agree_with_what_their_failure_does(site, switches, f
     assert [outcome.what for outcome in failure.fates] == [fate]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("two_places", ["yes", "no"])
 def test_the_votes_of_the_largest_cluster_fit_beside_another_card(two_places):
     design = f"""

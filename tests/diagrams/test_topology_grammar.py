@@ -192,8 +192,8 @@ def test_a_third_copy_leaves_from_the_second():
     assert words(picture.canvas(1), "copy")[0] == "Extended replica"
 
 
-@pytest.mark.sweep
-@pytest.mark.parametrize("count", [8, pytest.param(60, marks=pytest.mark.slow)])
+@pytest.mark.slow
+@pytest.mark.parametrize("count", [8, pytest.param(60, marks=pytest.mark.release)])
 def test_equal_sites_are_stacked_but_not_with_one_that_misses(count):
     picture = pictured(branches(count, strict=7))
     assert len(picture.pages) == 1
@@ -203,7 +203,7 @@ def test_equal_sites_are_stacked_but_not_with_one_that_misses(count):
     check(picture.assessment, failures=count // 4)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_copy_arrows_are_attached_at_both_ends_in_drawio_and_on_slides():
     advice = advised("reference-design-2022")
     cells = ElementTree.fromstring(drawio_xml(advice, "en"))[0].iter("mxCell")
@@ -246,7 +246,7 @@ def test_two_clusters_share_one_array_and_tell_of_their_site_once():
     assert len(parts(two_clusters("s2d").canvas(), "storage")) == 2
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("more", ["", ", witness: {two_places: yes}"])
 @pytest.mark.parametrize("storage", ["fc-san", "s2d"])
 def test_a_failed_host_is_one_host_of_the_chosen_cluster(storage, more):
@@ -299,7 +299,7 @@ def test_guest_clusters_stay_apart_when_the_rows_run_out():
     assert sum(len(band.workloads) == 1 for band in bands) >= 7
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_long_note_ends_before_the_rails_and_a_witness_says_whom_it_serves():
     site = "name: Main, host_release: 2025, host_count: 8, shared_storage: {fc-san: yes}"
     picture = design(
@@ -346,7 +346,7 @@ def test_the_controller_at_the_other_site_takes_over_from_an_only_one():
     ] * 2
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_clusters_of_a_site_share_one_line_one_speed_and_one_loss():
     main = "name: Main, host_release: 2025, shared_storage: {s2d: yes}"
     copied = f"product: other, {REPLICA}, second_copy: {{site: Far}}"
@@ -456,7 +456,7 @@ def one_member_at_each_site(answers, round_trip="up-to-5"):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "method"),
     [
@@ -504,7 +504,7 @@ def test_a_virtual_san_has_drives_in_the_hosts_that_hold_a_copy(copies):
     assert (len(parts(canvas, "local-disks")), parts(canvas, "storage-path")) == (copies, [])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_arbiter_at_a_third_place_stands_outside_and_one_in_a_building_inside():
     site = "name: Main, host_release: 2025, host_count: 4, shared_storage: {fc-san: yes}"
     site += ", offsite: {backup: no}"

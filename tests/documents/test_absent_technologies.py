@@ -35,8 +35,7 @@ def document(text, option):
     return report(recommended(design, "2026-12-28"), "en")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "resting", "free", "words"),
     [

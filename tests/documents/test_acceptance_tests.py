@@ -50,7 +50,7 @@ def test_what_is_expected_and_how_long_it_may_take():
     assert host[ALLOWED + 2 :] == [""] * 4
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_any_design_has_its_trials():
     for seed in range(8):
         advice = advise(random_design(seed), AS_OF)

@@ -31,7 +31,7 @@ from screens.session.design_edits import Place, with_answers_at_place, with_site
 from screens.session.renamed_replies import own_words_after_renaming
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 TESTS, DATE = Path(__file__).parents[1], "2026-12-31"
 OF_1_6 = ("branches", "campus", "clusters", "office", "slow-link", "two-sites")
@@ -104,7 +104,6 @@ def renamed(design, kind, old, new):
     return reopened(replace(later, own_words=words))
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("name", OF_1_6)
 def test_every_answer_of_1_6_stays_decided_and_is_told_in_words(name):
     advice = of_1_6(name)
@@ -141,7 +140,6 @@ def test_the_decision_records_agree_with_summary():
     }
 
 
-@pytest.mark.long_sweep
 def test_a_draft_keeps_every_answer_in_its_row():
     design = load(path_of("two-sites")).design
     draft = reopened(with_answers_at_place(design, Place("workload", ("Apps",)), {"memory": 9}))
@@ -156,7 +154,6 @@ def test_nothing_is_claimed_about_conditions_that_were_not_recorded():
     assert "does not record conditions" in table(advice)
 
 
-@pytest.mark.long_repeats(keep_every=4)
 @pytest.mark.parametrize(
     "path", sorted(TESTS.glob("released/1.7/*.signed.yaml")), ids=lambda path: path.stem
 )
@@ -171,7 +168,6 @@ def test_a_move_that_the_rows_of_an_old_signature_show_is_named():
     assert "| Placement (AD) | Cluster 1 | Cluster 2 |" in compared(of_1_6("clusters"))
 
 
-@pytest.mark.long_sweep
 def test_the_accepted_link_stays_ordered_but_is_not_credited():
     design = load(path_of("slow-link")).design
     for advice in (
@@ -183,7 +179,6 @@ def test_the_accepted_link_stays_ordered_but_is_not_credited():
         assert assessment_of(advice).status is Status.NOT_MET
 
 
-@pytest.mark.long_sweep
 def test_the_accepted_link_is_ordered_once_and_only_while_it_is_wanted():
     design = load(path_of("slow-link")).design
     declined = replace(design, own_words=design.own_words.with_reply(MISS, Reply("declined")))
@@ -192,7 +187,6 @@ def test_the_accepted_link_is_ordered_once_and_only_while_it_is_wanted():
     assert ordered_mbps(reopened(declined)) == ordered_mbps(reopened(faster)) == []
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("name", OF_1_6)
 def test_a_new_signature_is_approved_after_saving(name):
     advice = reopened(signed_again(name))
@@ -201,7 +195,6 @@ def test_a_new_signature_is_approved_after_saving(name):
     assert RAISED not in table(advice)
 
 
-@pytest.mark.long_sweep
 def test_a_renamed_site_is_an_edit_and_no_reassessment():
     after = renamed(signed_again("two-sites"), "site", "Leeds", "Zoë's: 東 1")
     assert "Draft after version 2.0" in version(after)
@@ -209,7 +202,6 @@ def test_a_renamed_site_is_an_edit_and_no_reassessment():
     assert "3.0, approved" in version(reopened(approved(after, "3.0", DATE)))
 
 
-@pytest.mark.long_sweep
 def test_a_renamed_workload_changes_neither_approval_nor_decisions():
     design = signed_again("two-sites")
     after = renamed(design, "workload", "Apps", "Zoë's: 東 1")
@@ -222,7 +214,6 @@ def test_a_renamed_workload_changes_neither_approval_nor_decisions():
     assert "3.0, approved" in version(reopened(approved(after, "3.0", DATE)))
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("name", "entries", "told"),
     [
@@ -248,7 +239,6 @@ def test_a_changed_status_counts_beside_a_worse_one_in_the_same_failure():
     assert "reassessed" in version(with_entries(signed_again("slow-link"), "assessed", entries))
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("field", ["decided", "concluded"])
 def test_a_damaged_entry_is_passed_over(field):
     advice = with_entries(signed_again("office"), field, {"vms 'Apps": "open", "hosts": "x"})
@@ -256,7 +246,6 @@ def test_a_damaged_entry_is_passed_over(field):
     assert table(advice) == table(reopened(signed_again("office")))
 
 
-@pytest.mark.long_sweep
 def test_the_command_records_the_decisions_and_the_status(tmp_path):
     target = tmp_path / "signed.yaml"
     main(["sign", str(path_of("campus")), "--name", "2.0", "--date", DATE, "-o", str(target)])

@@ -133,7 +133,7 @@ def test_the_order_is_that_of_the_records(record):
     assert set(wrong) <= {("accounts", "features"), ("accounts", "networks")}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_scripts_read_values_that_are_there():
     read = {
         found for one in SCRIPTS for found in re.findall(r"\$values\.(\w+)", read_script_text(one))
@@ -169,8 +169,7 @@ def test_names_are_data_and_stand_in_no_script():
     assert not [one for one, text in files.items() if one.endswith("ps1") and b"O'Hara" in text]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_reference_design_can_be_built(language):
     advice = advised("reference-design-2022")
@@ -203,8 +202,7 @@ def plan_text(advice):
         return re.sub("<[^>]+>", "", document.read("word/document.xml").decode())
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "present", "absent"),
     [
@@ -222,7 +220,7 @@ def test_the_plan_asks_for_nothing_that_a_script_does_or_the_design_lacks(name, 
     assert [part for part in (*absent, "\\|", "`") if part in text] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_nobody_is_asked_to_stretch_the_campus_cluster_that_the_scripts_built():
     advice = design_advice("campus", ("instances: 1,", "instances: 1, survive: {site: yes},"))
     (cluster,) = values_of_all_clusters(Context(advice, "en"))
@@ -230,8 +228,7 @@ def test_nobody_is_asked_to_stretch_the_campus_cluster_that_the_scripts_built():
     assert "Set up stretched" not in plan_text(advice)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("sharing", ["if-needed", "never"])
 def test_report_and_plan_ask_for_an_affinity_rule_only_where_nodes_must_stay_apart(sharing):
     nodes = f"sql-server, deployment: fci, nodes_on_one_host: {sharing}, instances: 2"
@@ -251,7 +248,7 @@ def test_every_rest_belongs_to_a_task_that_a_script_carries_out():
     assert [task for task in scripted if f"task.{task}" not in wording_catalogue()] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_check_lists_the_manual_steps_under_their_numbers():
     advice = design_advice("s2d")
     (site,) = json.loads(build_plan_files(advice, "en")["values.json"])["Sites"]
@@ -260,12 +257,12 @@ def test_the_check_lists_the_manual_steps_under_their_numbers():
     assert all(f"{step['Number']}. Main: {step['Title']}" in text for step in site["ManualSteps"])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_plan_without_a_project_has_a_plain_title():
     assert plan_text(design_advice("replica")).lstrip().startswith("Build plan")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_plan_says_when_a_machine_or_the_replicas_exceed_one_volume():
     sized = (
         ("role: dr", "role: dr, volume_gb: 3000"),
@@ -277,7 +274,7 @@ def test_the_plan_says_when_a_machine_or_the_replicas_exceed_one_volume():
     assert "They have 2,000 GB of disks, but a volume holds 1,500 GB" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_plan_warns_of_a_running_site_and_of_a_design_that_is_not_met():
     warnings = ("is an existing site", "has an unmet requirement")
     sound = plan_text(design_advice("iscsi"))
@@ -285,7 +282,7 @@ def test_the_plan_warns_of_a_running_site_and_of_a_design_that_is_not_met():
     assert [(warning in sound, warning in other) for warning in warnings] == [(False, True)] * 2
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "change", "expected"),
     [

@@ -26,8 +26,7 @@ def bundled(language: str) -> zipfile.ZipFile:
     return zipfile.ZipFile(io.BytesIO(bundle(advice, language)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_notice_stands_beside_pictures_without_japanese_glyphs(
     language: str, monkeypatch: pytest.MonkeyPatch
@@ -40,8 +39,7 @@ def test_a_notice_stands_beside_pictures_without_japanese_glyphs(
             assert "日本語フォントがないため" in archive.read(NOTICE).decode("utf-8")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_there_is_no_notice_without_need(language: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rendering, "can_render_japanese_in_png", lambda: True)
@@ -49,8 +47,7 @@ def test_there_is_no_notice_without_need(language: str, monkeypatch: pytest.Monk
         assert NOTICE not in archive.namelist()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_gravest_failures_are_drawn_and_shown_in_an_appendix() -> None:
     with bundled("en") as archive:
         told = archive.read("appendices/drawings.md").decode("utf-8")
@@ -59,7 +56,7 @@ def test_the_gravest_failures_are_drawn_and_shown_in_an_appendix() -> None:
             assert archive.read(f"diagrams/failure-{number}.png")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_further_pages_stand_in_the_appendix_up_to_a_limit(monkeypatch) -> None:
     monkeypatch.setattr(figures, "MAX_PAGES", 2)
     monkeypatch.setattr(Diagram, "earlier_equal_site_by_stacked_site", {})
@@ -81,8 +78,7 @@ def test_sites_that_are_equipped_alike_are_drawn_once() -> None:
     assert "is the same as at" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_readme_comes_first_and_the_notes_leave_the_steps_to_the_plan() -> None:
     with bundled("en") as archive:
         first, *others = archive.namelist()

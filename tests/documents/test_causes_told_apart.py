@@ -8,7 +8,7 @@ from knowledge.text.plan.refusal_fixes import fixes_text
 from knowledge.text.plan.refusals import worded_refusals
 from tests.support.outputs.rationale import chapter
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 NO_WITNESS = """
 schema: 1
@@ -45,7 +45,7 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_host_failure_that_stops_the_cluster_is_not_told_as_a_partial_restart():
     summary = chapter(report(assess(parse(NO_WITNESS).design)), "Summary")
     host, site = (
@@ -67,7 +67,6 @@ def test_each_refusal_at_a_site_is_followed_by_its_own_fix():
     assert "witness" not in checkpoints
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(("outside", "is_named"), [("server", True), ("listed", False)])
 def test_the_method_of_a_domain_controller_names_the_one_outside_the_cluster(outside, is_named):
     text = report(assess(parse(NEW_SITE.replace("OUTSIDE", outside)).design))

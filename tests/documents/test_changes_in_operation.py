@@ -78,12 +78,12 @@ def test_the_check_script_still_lists_the_manual_checks_under_their_numbers():
     assert f"| {listed[title]} | Mill | {title} |" in plan_of(advice)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_numa_spanning_is_checked_before_any_host_is_drained_for_the_upgrade():
     assert_in_order(work_of(estate(upgrade(2022))), "NumaSpanningEnabled", "Suspend-ClusterNode")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_bitlocker_is_suspended_before_the_vms_are_converted():
     advice = estate({"standing": "no", "vsphere": {"leaving": "yes", "method": "converter"}})
     assert_in_order(work_of(advice), "Suspend-BitLocker", "Convert the VMs from vSphere")
@@ -268,7 +268,7 @@ def seeded_estate(seed):
     return estate(site(source.randint(1, 4)), barn, storage=source.choice([SAN, S2D, {}]))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
 def test_any_changes_are_all_carried_out_and_no_task_is_lost(seed):
     advice = seeded_estate(seed)

@@ -51,7 +51,7 @@ def test_the_acceptance_test_has_the_time_and_the_limits(advice):
     assert trial[5:7] == ["ERP: 8 h", "ERP: 2 d"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_workbook_carries_the_requirement_and_the_backup(language):
     read = read_questionnaire("filled.xlsx", questionnaire_workbook(language, DESIGN), language)

@@ -27,7 +27,7 @@ def test_a_guest_upgrade_does_not_look_free():
     assert row.work.count("The order excludes this work") == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pair", "dr"),
     [
@@ -44,7 +44,7 @@ def test_both_stated_partners_are_in_scope_and_neither_is_added(pair, dr):
     assert ("for W0 at DR" in chapter(text, "Summary")) == bool(dr)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("outage", "is_assumed"), [("1 h", True), ("1 min", False)])
 def test_load_balancing_is_either_designed_or_assumed(outage, is_assumed):
     farm = "product: web-server, instances: 2, shares_load: yes"
@@ -52,8 +52,7 @@ def test_load_balancing_is_either_designed_or_assumed(outage, is_assumed):
     assert ("Load balancing is provided outside" in text) == is_assumed
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_recovery_cluster_beside_an_exchange_host_is_one_cluster_and_runs_vms():
     text = report(assess(load(Path(__file__).parent / "mail-at-two-sites.yaml"), AS_OF), "en")
     (host,) = [

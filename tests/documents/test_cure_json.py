@@ -9,7 +9,7 @@ from facts.design_file import parse
 from hyperv_ha_advisor import assess
 from knowledge.search.changes import Point, design_with_changes
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 # Two hosts of 64 GB cannot restart 100 GB of VMs on one. The systems differ, so each is a group.
 SHORT_OF_MEMORY = parse("""
@@ -33,7 +33,6 @@ def restarts(design):
     }
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("has_step", [True, False])
 def test_the_changes_of_a_cure_meet_its_requirement(has_step):
     alone = cure_json.is_cured_by_its_step_alone if has_step else lambda *_: False

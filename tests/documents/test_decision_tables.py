@@ -13,7 +13,7 @@ from tests.support.jobs.choosing import released
 from tests.support.outputs.rationale import explanations, findings
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_recommended_option_comes_first_and_the_design_is_marked():
     text = report(assess(released("two-layers")))
     entry = explanations(text)[1]
@@ -29,13 +29,13 @@ def test_the_recommended_option_comes_first_and_the_design_is_marked():
     assert not re.search("To buy|saves|costs", present)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_japanese_quantities_follow_their_items():
     text = report(assess(released("thirteen-vms")), "ja")
     assert re.search("代替案: .*。サーバー 1 台、.*の調達が必要である", text)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_condition_has_one_row_and_keeps_its_options_in_the_json():
     result = assess(released("existing-cluster"))
     asked = [
@@ -52,7 +52,7 @@ def test_every_item_and_required_failure_has_a_name():
     assert keys <= set(wording_catalogue())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_decision_on_support_is_named_by_its_cause():
     first, *_ = assess(released("too-few-hosts")).to_dict()["customer_decisions"]
     assert first["question"].startswith("Number of hosts: ")

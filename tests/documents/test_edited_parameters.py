@@ -37,7 +37,7 @@ def read(book, judged=None):
     return (result.value(FIRST), result.value(SECOND)), "\n".join(result.problems)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("written_in", ["en", "ja"])
 def test_an_unedited_sheet_draws_no_message(written_in):
     content = parameter_sheet_xlsx(advice(), written_in)
@@ -52,7 +52,7 @@ def test_a_released_sheet_loads(written_in, sheet):
     assert "!B" not in problems  # the labels of the hosts, which now differ from site to site
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(5))
 def test_rearranging_and_renaming_change_nothing(seed):
     book, _ = filled()
@@ -68,7 +68,7 @@ def test_cells_under_a_renamed_heading_of_a_released_sheet_are_named():
     assert f"Hosts!{address}" in read(book)[1]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "values", "reason"),
     [
@@ -82,7 +82,7 @@ def test_values_that_the_design_no_longer_needs_are_named(change, values, reason
     assert any("Hosts!C" in line and reason in line for line in messages.splitlines())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("address", ["D3", "H4", "I3", "C30", "R3"])
 def test_entries_that_the_plan_does_not_read_are_named(address):
     book, _ = filled()
@@ -98,7 +98,7 @@ def test_a_sheet_without_its_keys_is_named():
     assert f"Hosts!{address}" in read(book)[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_bad_cell_does_not_stop_the_build_plan(tmp_path, capsys):
     book, address = filled()
     book.put("Hosts", address, Formula("#N/A"))
@@ -112,8 +112,7 @@ def test_a_bad_cell_does_not_stop_the_build_plan(tmp_path, capsys):
     assert names & {"#N/A", "beta"} == {"beta"}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_bundle_takes_the_filled_sheet(tmp_path):
     sheet, target = tmp_path / "p.xlsx", tmp_path / "bundle.zip"
     sheet.write_bytes(filled()[0].save())

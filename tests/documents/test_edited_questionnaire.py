@@ -13,7 +13,7 @@ from facts.sections.machines import Machine
 from tests.support.inputs.edited_workbook import RELEASED, EditedWorkbook, Formatted, Formula
 from tests.support.screens.screen_driver import opened
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 DESIGN = load(RELEASED / "two.yaml").design
@@ -111,7 +111,6 @@ def test_renamed_systems_and_locations_keep_what_refers_to_them(calculated):
     assert read(book) == (expected, "")
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @both_formats
 @calculated_or_not
 def test_rearranging_changes_nothing(version, calculated):
@@ -122,7 +121,6 @@ def test_rearranging_changes_nothing(version, calculated):
         assert (unordered(design), messages) == (unordered(DESIGN), ""), seed
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @both_formats
 def test_renamed_headings_give_the_same_design_or_a_message(version):
     for seed in range(15):
@@ -135,7 +133,6 @@ def test_renamed_headings_give_the_same_design_or_a_message(version):
         assert unordered(design) == unordered(DESIGN) or (version == "released" and messages), seed
 
 
-@pytest.mark.long_sweep
 @both_formats
 def test_any_cell_filled_below_the_headings_is_used_or_named(version):
     chance = random.Random(1)

@@ -54,7 +54,7 @@ def assumed(advice):
     return {own.statement for own in assumptions_for(advice) if own.is_for_customer}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_existing_cluster_stays_and_gets_replication():
     text = chapter(report(advised(site=EXISTING), "en"), "1. Summary")
     assert "existing platform stays: a cluster of 3 hosts" in text
@@ -72,8 +72,7 @@ def test_nothing_is_added_where_all_is_new_or_all_exists(state, verb):
     assert not any(additions_to_existing_hosts(blueprint_of(advice)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_refusal_opens_the_rationale_with_its_fix_and_without_its_reason():
     text = opening(advised(f"product: exchange, product_release: 2019, {REPLICA}"))
     assert text.startswith("**This design does not meet all requirements.**")
@@ -123,7 +122,7 @@ def test_use_today_does_not_depend_on_growth(seed):
     assert today[cluster.name, Measure.MEMORY] == ceil(100 * count * 20 / (2 * 200))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_witness_disk_is_configured_and_not_bought():
     advice = advised(site="wishes: {witness: disk}")
     text = in_one(advice, "en")
@@ -139,7 +138,7 @@ def test_a_cell_lists_at_most_eight_names(names, end):
     assert system_names_with_vm_counts(names, "en").endswith(end)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "fits_on_one"), [(2, True), (15, False)])
 def test_a_host_failure_during_maintenance_has_rows_only_if_it_is_worse(count, fits_on_one):
     site = "wishes: {witness: disk}"

@@ -49,8 +49,7 @@ def existing(answers, hosts=3, standing="yes"):
     return parse(EXISTING % (standing, hosts, answers)).design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", ["nothing", "disk"])
 @pytest.mark.parametrize(("standing", "is_fact"), [("yes", True), ("no", False)])
 def test_witness_and_storage_are_facts_only_at_an_existing_site(witness, standing, is_fact):
@@ -60,8 +59,7 @@ def test_witness_and_storage_are_facts_only_at_an_existing_site(witness, standin
         assert not (is_fact and "was asked for" in setting(result, name))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_witness_that_is_unknown_or_still_to_be_added_is_not_called_existing():
     unknown = setting(assess(existing(ISCSI)), "Quorum witness")
     assert "the existing one is not specified" in unknown
@@ -72,8 +70,7 @@ def test_a_witness_that_is_unknown_or_still_to_be_added_is_not_called_existing()
     assert FOUND not in unknown + added.partition("→")[2]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_an_existing_witness_that_cannot_be_is_not_called_a_preference():
     text = plain(
         report(assess(existing("shared_storage: {s2d: yes}, wishes: {witness: disk}")), "en")
@@ -92,17 +89,16 @@ def test_storage_of_unknown_kind_is_not_bought_again(more, is_owned):
     assert ("storage" in blueprint_of(advice).terms.for_site("Main").owned) is is_owned
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("sites", "wish", "name"),
     [
         (TWO_SITES, "second_copy: hyper-v-replica", "Hyper-V Replica"),
         pytest.param(
-            ONE_SITE, "second_copy: hyper-v-replica", "Hyper-V Replica", marks=pytest.mark.sweep
+            ONE_SITE, "second_copy: hyper-v-replica", "Hyper-V Replica", marks=pytest.mark.slow
         ),
         pytest.param(
-            ONE_SITE, "guest_layer: guest-cluster", "guest cluster", marks=pytest.mark.sweep
+            ONE_SITE, "guest_layer: guest-cluster", "guest cluster", marks=pytest.mark.slow
         ),
     ],
 )

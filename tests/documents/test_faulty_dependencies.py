@@ -10,7 +10,7 @@ from facts.design_file import parse, recover_design_from_other_version, write
 from tests.support.designs.one_site import one_site
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "text"), [("en", "DB, absent"), ("ja", "APP、DB")])
 def test_the_cell_is_reported_and_the_rest_kept(language, text):
     content = questionnaire_workbook(language, one_site(DB={}, APP={"depends_on": text}))

@@ -39,7 +39,7 @@ def rationale(sites, *workloads):
     return report(assessed(sites, *workloads), "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_time_of_a_restore_is_not_shown_as_that_of_hyper_v_replica():
     targets = {"tolerated": {"rto": "15 min", "rpo": 0}, "disaster": {"rto": "3 d", "rpo": "1 d"}}
     text = rationale(
@@ -53,7 +53,7 @@ def test_the_time_of_a_restore_is_not_shown_as_that_of_hyper_v_replica():
     assert cell.endswith("by a restore from backup)")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("backup", "answers", "cause"),
     [
@@ -68,7 +68,7 @@ def test_a_missed_cell_whose_figures_are_within_the_target_gives_the_cause(backu
     assert cause in row["Today"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("target", [{"rto": "3 d", "rpo": "1 d"}, {"rto": "3 d"}, {"rpo": "1 d"}])
 def test_a_stated_target_is_no_assumption(target):
     text = rationale([NEW], system("App", disaster=target, tolerated={"rpo": "1 h"}))
@@ -78,7 +78,7 @@ def test_a_stated_target_is_no_assumption(target):
     assert "recover from a host failure" not in assumed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hosts_that_nobody_specified_are_not_called_specified():
     site = {**NEW, "host_release": "2008R2", "shared_storage": {"iscsi": "yes"}}
     text = rationale([site], system("DB", "sql-server", wishes={"guest_layer": "guest-cluster"}))
@@ -86,8 +86,7 @@ def test_hosts_that_nobody_specified_are_not_called_specified():
     assert "As specified" not in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("named", "own_target", "is_assumed", "is_asked"),
     [(False, False, True, True), (True, False, False, False), (False, True, True, False)],
@@ -111,7 +110,7 @@ def test_an_assumed_dependency_that_buys_a_replica_is_to_be_confirmed(
     assert ("we assume that" in chapter(text, "To buy")) == is_asked
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "vcpus", "limit"),
     [
@@ -131,7 +130,7 @@ def test_old_hosts_limit_the_vcpus_of_a_vm(release, vcpus, limit):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_switch_that_is_still_to_be_bought_is_not_called_existing():
     planned = {"switches": 2, "local_controller": "server"}
     site = EXISTING | {"switches": 1, "planned": planned}
@@ -141,7 +140,7 @@ def test_a_switch_that_is_still_to_be_bought_is_not_called_existing():
     assert "Once the switch on the order list is installed" in assumed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", ["disk", "usb-share"])
 def test_the_witness_does_not_change_the_advice_on_domain_controllers(witness):
     site = EXISTING | {"wishes": {"witness": witness}}
@@ -150,7 +149,7 @@ def test_the_witness_does_not_change_the_advice_on_domain_controllers(witness):
     assert row["Our recommendation"].startswith("Add a domain controller on a small server")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_discouraged_replica_is_named_without_the_label_of_its_field():
     text = rationale([NEW], system("App", wishes={"second_copy": "hyper-v-replica"}))
     assert "against our advice: “Hyper-V Replica” for App." in text

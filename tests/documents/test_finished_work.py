@@ -25,7 +25,7 @@ from tests.support.jobs.existing_cluster import (
 )
 from tests.support.outputs.rationale import tables
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 DATE, SITE = "2027-01-08", Place("site", ("Main",))
 MEMORY_IS_DONE = "The work for “No. 2: Memory at Main” is done."
@@ -65,7 +65,6 @@ def compared(design):
     return changes_since_signing_markdown(changes_since_signing(reopened(design), DATE), "en")
 
 
-@pytest.mark.long_sweep
 def test_marked_work_is_done_and_the_other_upgrades_are_not_mentioned():
     design = chosen(signed(), MEMORY, "done")
     assert changed(design) == {UPGRADE: "Done", "No. 2: Memory at Main": "Done"}
@@ -76,7 +75,6 @@ def test_marked_work_is_done_and_the_other_upgrades_are_not_mentioned():
     assert [[row[-1] for row in table[1:]] for table in tables(compared(design))] == [["Done"]] * 3
 
 
-@pytest.mark.long_sweep
 def test_all_that_was_bought_for_the_work_is_done():
     design = signed()
     for number in (WITNESS, MEMORY, PATHS, BACKUP, CONTROLLER):
@@ -87,7 +85,6 @@ def test_all_that_was_bought_for_the_work_is_done():
     assert {row[-1] for table in tables(compared(design)) for row in table[1:]} == {"Done"}
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("installed", [192, 256])
 def test_installed_values_count_as_done(installed):
     design = with_answers_at_place(signed(), SITE, {"host_installed_memory": installed})

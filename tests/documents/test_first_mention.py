@@ -71,7 +71,7 @@ def advice_on(name):
     return recommended(load(FOLDER / f"{name}.yaml").design, AS_OF)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FIRST_MENTIONS)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_verdict_says_what_is_refused_and_why(name, language):
@@ -81,7 +81,7 @@ def test_the_verdict_says_what_is_refused_and_why(name, language):
     assert [word for word in words if word not in text] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_summary_and_the_summary_cite_the_source_of_the_first_mention(language):
     advice = advice_on("no-persistent-reservations")
@@ -96,7 +96,7 @@ def test_summary_and_the_summary_cite_the_source_of_the_first_mention(language):
     assert lead in json.loads(assessment_json(advice, language))["summary"]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [*FIRST_MENTIONS][:-1])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_picture_gives_the_rule_and_the_source_of_the_verdict(name, language):
@@ -125,7 +125,7 @@ def test_too_little_room_among_hosts_of_one_vendor_names_both_vendors_and_the_so
     assert [word for word in ("Intel", "AMD", "Processor compatibility") if word not in text] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_refused_cluster_is_one_decision():
     decisions = customer_decisions_for(advice_on("no-persistent-reservations"))
     misses = [own for own in decisions if isinstance(own, kinds.DesignProblem)]
@@ -137,8 +137,7 @@ def recommendations(name):
     return " ".join(text.advice_in_full for text in decisions_in_words(advice_on(name), "en"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("name", ["replica-before-2012", "guest-cluster-on-fc-2008r2", "mscs-2003"])
 def test_a_way_out_names_a_release_in_support(name):
     """Support for 2016 ends on 12 January 2027, two weeks after the date of these designs."""
@@ -147,7 +146,7 @@ def test_a_way_out_names_a_release_in_support(name):
     assert named <= {"2019", "2022", "2025"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_fixed_advice_leads_nowhere():
     first = decisions_in_words(advice_on("queue-cluster-no-way-out"), "en")[0]
     assert "standalone" in first.advice_in_full, "the design rules iSCSI out"
@@ -155,13 +154,12 @@ def test_no_fixed_advice_leads_nowhere():
     assert "whole GPU" not in recommendations("gpu-advice")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_sizes_are_not_said_to_be_missing_where_all_are_given():
     assert "sizes are missing" not in report(advice_on("sql-and-exchange-two-sites"), "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_vhd_is_not_called_the_only_format_of_new_hosts():
     assert "VHDX is recommended" in report(advice_on("vhd-on-2022"), "en")
 
@@ -173,8 +171,7 @@ def refusing_scenarios():
     return [(name, advice) for name, advice in advices if obstacles_to_design(advice)]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_refusal_has_the_sentence_of_a_rule_and_its_record(language):
     assert len(refusing_scenarios()) > 100
@@ -195,11 +192,11 @@ def test_every_refusal_has_the_sentence_of_a_rule_and_its_record(language):
     assert silent == []
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     "part",
     [
-        pytest.param(part, marks=pytest.mark.slow if part else pytest.mark.sweep)
+        pytest.param(part, marks=pytest.mark.release if part else pytest.mark.slow)
         for part in range(PARTS)
     ],
 )
@@ -250,7 +247,7 @@ SETTINGS_OF_THE_SOURCE_PAGE = {
 }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_design_of_three_vms_has_the_settings_of_the_source_page(language):
     design = load(FOLDER / "small-iscsi-with-replica.yaml").design
@@ -268,7 +265,7 @@ def changed_design(name, entity, **answers):
     return recommended(replace(design, **{entity: owners}), AS_OF)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_deployment_that_the_product_lacks_does_not_pass():
     advice = changed_design(
         "vhd-on-2022", "workloads", product="ad-domain-controller", deployment="clustered"
@@ -279,7 +276,7 @@ def test_a_deployment_that_the_product_lacks_does_not_pass():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_preference_for_a_pool_is_not_answered_with_other_storage():
     pool = {"shared_storage__s2d": "yes", "wishes__host_storage": "s2d", "host_count": 3}
     advice = changed_design("vhd-on-2022", "sites", host_edition="standard", **pool)
@@ -288,7 +285,7 @@ def test_a_refused_preference_for_a_pool_is_not_answered_with_other_storage():
     assert "iSCSI" not in recommendation
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_group_on_the_web_edition_is_offered_standard():
     group = {"product": "sql-server", "deployment": "ag", "sql_edition": "web", "instances": 2}
     texts = decisions_in_words(changed_design("vhd-on-2022", "workloads", **group), "en")

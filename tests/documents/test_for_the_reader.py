@@ -27,7 +27,7 @@ from tests.support.knowledge.scenario_files import advice_for, scenarios
 from tests.support.outputs.cross_references import dangling
 from tests.support.outputs.rationale import findings, happens
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 MAX_HEIGHT = 409
@@ -71,7 +71,6 @@ def test_the_checks_see_faults():
     assert internal_names(r"host\_count, witness.share") == ["host_count", "witness.share"]
 
 
-@pytest.mark.long_repeats(keep_every=6)
 @pytest.mark.parametrize(("name", "language"), [*zip(SAMPLE, LANGUAGES * 4, strict=True)])
 def test_a_report_is_for_its_reader(name, language):
     advice = advice_for(name)
@@ -104,7 +103,7 @@ def test_a_range_names_only_the_ends_that_say_something(span, text):
     assert duration_range_text(span, "en") == text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_two_findings_of_one_rule_keep_their_own_fingerprints_in_either_language():
     name = next(s.name for s in scenarios() if s.name.startswith("Azure Site Recovery takes plain"))
     prints = fingerprints(advice_for(name), "en")
@@ -138,7 +137,7 @@ def test_the_summary_asks_whether_to_accept_a_discouraged_option_that_is_built()
     assert row["Decision"] == "Open"
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_campus_cluster_is_not_called_stretched():
     advice = recommended(designed("sized-campus-2025"), AS_OF)
     text = report(advice, "en") + appendices(advice, "en")["options"]

@@ -26,8 +26,7 @@ def advised(*systems, share="outside"):
     return finished(SITES.replace("SHARE", share) + lines, "2026-12-25")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("share", ["outside", "same-cluster"])
 def test_no_single_server_gets_a_witness_or_a_plural(share):
     advice = advised(

@@ -49,7 +49,7 @@ def assumed(text, words):
     return [own for own in re.split(r"(?<=\.)\s", listed) if words in own]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_like_named_vms_are_an_assumption_until_they_are_confirmed():
     machines = vm("web1", pair="web"), vm("web2", pair="web"), vm("batch")
     guessed = report(advised(*machines, shares_load="to-confirm"), "en")
@@ -62,14 +62,14 @@ def test_like_named_vms_are_an_assumption_until_they_are_confirmed():
     assert assumed(confirmed, "may share the load") == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_more_partners_than_hosts_are_not_said_to_be_on_different_hosts():
     machines = (vm(f"web{number}", pair="web") for number in range(4))
     (row,) = settings(report(advised(*machines, shares_load="yes"), "en"), "anti-affinity")
     assert row["Value"].startswith("Servers spread over the hosts")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("stated", "count"), [({}, 1), ({"stateful": "no"}, 0)])
 def test_keeping_no_data_is_an_assumption_unless_it_is_stated(stated, count):
     text = report(advised(vm("portal"), product="web-server", **stated), "en")
@@ -93,7 +93,7 @@ def test_correcting_one_size_leaves_the_others_typical():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_raw_disks_and_missing_sizes_are_told_of_the_vms_that_have_them():
     advice = advised(vm("alpha"), vm("archive", **RAW), vm("bravo", disk_gb=None))
     text = report(advice, "en")
@@ -104,7 +104,7 @@ def test_raw_disks_and_missing_sizes_are_told_of_the_vms_that_have_them():
     assert "No disk size is specified for bravo." in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_miss_of_one_vm_is_told_of_it_alone():
     advice = advised(vm("buyer"), vm("clerk"), vm("till", **UNSUPPORTED))
     text = report(advice, "en")
@@ -146,7 +146,7 @@ def test_each_statement_means_exactly_the_vms_of_which_it_is_true(seed):
     assert set(group.traits.only_affected) == expected["old"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_space_that_is_typed_in_tb_is_shown_in_the_same_tb():
     advice = advised(vm("alpha"))
     text = write(advice.design).replace("host_count: 3", "host_count: 3\n  volume_gb: 40 TB")
@@ -159,7 +159,7 @@ def test_space_that_is_typed_in_tb_is_shown_in_the_same_tb():
     assert "| 40 TB |" in appendices(advice, "en")["answers"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_unsupported_guest_is_to_be_replaced_and_does_not_count_as_unchecked():
     others = (vm(name, guest_system="other") for name in ("a", "b"))
     text = report(advised(*others, vm("xp", **UNSUPPORTED), guest_system="other"), "en")

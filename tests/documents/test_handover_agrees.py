@@ -61,7 +61,7 @@ def test_a_node_that_forces_quorum_stops_first_and_gets_a_vote():
         assert "Start-Cluster -Name" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_only_a_dfs_member_gets_a_namespace_and_a_backup_of_its_own(advice):
     assert "Shares: restore only from the backup made inside" in runbook(advice, "en")
     assert "inside the guests instead: Shares\n" in plan_of(advice)

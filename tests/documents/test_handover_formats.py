@@ -40,8 +40,7 @@ def hostile_design() -> Design:
 # --- draw.io ---
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_cell_of_a_drawing_has_its_place(language):
     advices = [advised(REFERENCE), advise(hostile_design(), AS_OF)]
@@ -81,7 +80,7 @@ def of_the_rules(files):
     return {path: text for path, text in files.items() if not path.startswith("customer/")}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_decision_has_its_record():
     advice = advised(REFERENCE)
     files = decision_record_files(advice, "en")
@@ -103,7 +102,7 @@ def test_each_decision_has_its_record():
         assert [one for one in headings if one in asked] == asked
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_records_keep_their_names_when_something_else_is_added():
     before = designed(REFERENCE)
     added = Entity("ZZZ", {"site": "Yokohama", "product": "other"})
@@ -119,8 +118,7 @@ def test_japanese_records_mark_our_judgement_in_japanese():
     assert phrase("certainty.judgement", "en") not in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_folders_are_told_apart_whatever_the_names():
     found = of_the_rules(decision_record_files(advise(hostile_design(), AS_OF), "ja"))
     assert len({one.split("/")[0].casefold() for one in found}) == 2 * len(HOSTILE_TEXTS[:8])
@@ -233,8 +231,7 @@ def test_places_of_a_text_that_is_no_design():
 # --- all of them ---
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_file_is_the_same_every_time_and_has_words():
     advice = advised("two-workgroup-hosts-2022")
     files = make_all_handover_files(advice, "ja", {})

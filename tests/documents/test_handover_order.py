@@ -19,6 +19,7 @@ from knowledge.text.catalogue import LANGUAGES, phrase
 from knowledge.verdicts import FIRM
 from tests.support.finished_designs import finished
 from tests.support.inputs.filled_sheet import design_advice
+from tests.support.long_proofs import thinned
 from tests.support.outputs.workbook_cells import cells_of
 from tests.support.paths import ROOT
 from tests.support.random_designs import random_design
@@ -187,19 +188,17 @@ def assert_steps_have_what_they_use(advice):
             )
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path",
-    [*sorted(DESIGNS.iterdir()), *sorted(ROOT.glob("examples/*.yaml"))],
+    thinned([*sorted(DESIGNS.iterdir()), *sorted(ROOT.glob("examples/*.yaml"))], 4),
     ids=lambda path: path.stem,
 )
 def test_no_step_lacks_its_file_feature_or_restore(path):
     assert_steps_have_what_they_use(finished(path.read_text(encoding="utf-8"), AS_OF, propose=True))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(20), 2))
 def test_nor_does_a_step_of_a_random_design(seed):
     assert_steps_have_what_they_use(advise(random_design(seed), AS_OF))

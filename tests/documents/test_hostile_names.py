@@ -54,12 +54,13 @@ from knowledge.text.catalogue import LANGUAGES
 from screens.common.status import badge_with_sentences
 from screens.results.banner_text import sentences_before_plan, sentences_with_plan
 from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS
+from tests.support.long_proofs import thinned, thinned_product
 from tests.support.outputs.plain_texts import first_page_alternative_text
 from tests.support.outputs.rationale import shown_text
 from tests.support.paths import ROOT
 from tests.support.screens.screen_driver import markdown, opened
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 AS_OF = "2026-11-22"
@@ -67,7 +68,7 @@ TITLES = ("project", "customer", "author", "reviewer", "version")
 NAMES = 18
 BATCHES = range(0, len(HOSTILE_TEXTS), NAMES)
 TURNS = [
-    pytest.param(start, language, marks=() if (turn + place) % 2 else pytest.mark.slow)
+    pytest.param(start, language, marks=() if (turn + place) % 2 else pytest.mark.release)
     for turn, start in enumerate(BATCHES)
     for place, language in enumerate(LANGUAGES)
 ]
@@ -187,7 +188,7 @@ def shape_of_the_twin(document: str, language: str) -> list[tuple[str, str, str]
     return shape(DOCUMENTS[document](twin_of_all(), language))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @IN_TURN
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_documents_have_the_shape_of_their_twins(start: int, document: str, language: str) -> None:
@@ -197,7 +198,7 @@ def test_documents_have_the_shape_of_their_twins(start: int, document: str, lang
     assert "\r" not in text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_still_open_has_the_shape_of_its_twin(language: str) -> None:
     """Of one site and workload: it takes long, and names are written as in the other texts."""
@@ -208,7 +209,6 @@ def test_what_is_still_open_has_the_shape_of_its_twin(language: str) -> None:
     assert shape(told[0]) == shape(told[1])
 
 
-@pytest.mark.long_repeats(keep_every=5)
 @IN_TURN
 def test_the_report_says_every_name(start: int, language: str) -> None:
     advice, _ = both(start)
@@ -218,7 +218,6 @@ def test_the_report_says_every_name(start: int, language: str) -> None:
         assert any(visible_single_line(name) in one for one in said), name
 
 
-@pytest.mark.long_repeats(keep_every=3)
 @IN_TURN
 def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) -> None:
     hostile, harmless = both(start)
@@ -229,8 +228,7 @@ def test_the_reasons_have_the_lines_of_their_twins(start: int, language: str) ->
         assert visible_single_line(name) in text
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.parametrize("start", BATCHES)
+@pytest.mark.parametrize("start", thinned(BATCHES, 2))
 def test_data_and_design_file_keep_every_name_as_it_is(start: int) -> None:
     advice, _ = both(start)
     data = json.loads(json_text(advice))
@@ -293,7 +291,7 @@ def test_the_physical_drawing_says_every_name(start: int, language: str) -> None
         assert " ".join(visible_single_line(name).split()) in " ".join(told.split())
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_bundle_holds_files_that_every_system_takes() -> None:
     """Of one workload of each kind: pictures take long."""
     designs = [one.design for one in both(BATCHES[0])]
@@ -328,9 +326,8 @@ def check_paths(paths: list[str]) -> None:
             assert not DEVICES.fullmatch(part)
 
 
-@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.usefixtures("nothing_weighed")
-@pytest.mark.parametrize("start", BATCHES[::2])
+@pytest.mark.parametrize("start", thinned(BATCHES[::2], 3))
 def test_the_page_shows_nothing_that_hides_or_turns(start: int) -> None:
     hostile, _ = both(start)
     at = opened("en", hostile.design)
@@ -447,10 +444,9 @@ OUTPUTS = {
 }
 
 
-@pytest.mark.long_repeats(keep_every=60)
-@pytest.mark.parametrize("output", OUTPUTS)
-@pytest.mark.parametrize("state", STATES)
-@pytest.mark.parametrize("estate", ESTATES)
+@pytest.mark.parametrize(
+    ("estate", "state", "output"), thinned_product(ESTATES, STATES, OUTPUTS, every=60)
+)
 def test_every_mention_of_a_name_or_remark_is_shown_as_typed(estate, state, output):
     for language in LANGUAGES:
         text = OUTPUTS[output](marked_advice(estate, state), language).replace("\u2060", "")

@@ -74,8 +74,7 @@ def run(tmp_path, monkeypatch, capsys):
     )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_picture_is_defined_after_the_text(language):
     text = rationale_with_embedded_pictures(example("reference-design-2022"), language).text
@@ -95,8 +94,7 @@ def test_the_smaller_picture_keeps_the_colour_of_every_pixel():
     assert len(small) < len(whole) / 2
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_page_of_the_picture_is_in_the_report():
     advice = branches(6)
     pages = cached_diagram_of_advice(advice, "en").pages
@@ -107,8 +105,7 @@ def test_every_page_of_the_picture_is_in_the_report():
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_picture_is_written_that_the_text_does_not_show():
     document = rationale_with_linked_picture_files(
         advise(parse(SMALL).design, AS_OF), "en", "x", appendices=True
@@ -118,7 +115,7 @@ def test_no_picture_is_written_that_the_text_does_not_show():
     assert "x.replication.png" not in document.files
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("appendices", [False, True])
 def test_sixty_sites_stay_under_two_megabytes(appendices):
     text = rationale_with_embedded_pictures(branches(60), "ja", appendices=appendices).text
@@ -127,8 +124,7 @@ def test_sixty_sites_stay_under_two_megabytes(appendices):
     assert "draw.io" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_names_stay_text_in_alternative_texts():
     names = [*HOSTILE[:4], "x][picture-physical]"]
     sites = tuple(
@@ -142,8 +138,7 @@ def test_names_stay_text_in_alternative_texts():
     assert {f"Networks of the hosts ({name})" for name in names} <= {text for _, text in shown}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", ["r", "設計 (1)", "a#b%20[c]&amp;", "x) ![y](z"])
 def test_a_file_links_the_pictures_beside_it_and_names_them(run, stem):
     Path("out").mkdir()
@@ -156,8 +151,7 @@ def test_a_file_links_the_pictures_beside_it_and_names_them(run, stem):
     assert f"{stem}.physical.png" in errors
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_another_file_of_that_name_is_copied_first_and_an_equal_one_is_not(run):
     Path("r.physical.png").write_bytes(b"mine")
     assert "r.physical.png.bak" in run("-o", "r.md")[2]
@@ -165,8 +159,7 @@ def test_another_file_of_that_name_is_copied_first_and_an_equal_one_is_not(run):
     assert [path.read_bytes() for path in Path().glob("*.bak")] == [b"mine"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_option_chooses_the_form(run):
     plain = run()[1]
     assert "```mermaid" in plain
@@ -180,8 +173,7 @@ def test_the_option_chooses_the_form(run):
     assert "-o" in errors
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_without_a_renderer_the_block_stands_in_and_the_command_says_so(run, monkeypatch):
     monkeypatch.setattr(rendering, "available_renderer_name", lambda: "none")
     for form in ("files", "embedded"):
@@ -189,8 +181,7 @@ def test_without_a_renderer_the_block_stands_in_and_the_command_says_so(run, mon
         assert Path("r.md").read_text(encoding="utf-8") == run()[1]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_without_a_japanese_font_no_empty_boxes_are_sent(monkeypatch):
     monkeypatch.setattr(rendering, "can_render_japanese_in_png", lambda: False)
     advice = advise(parse(SMALL).design, AS_OF)
@@ -199,8 +190,7 @@ def test_without_a_japanese_font_no_empty_boxes_are_sent(monkeypatch):
     assert (document.text, document.obstacle) == (report(advice, "ja"), "native.japanese-font")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(("has_font", "form"), [(True, "png"), (False, "svg")])
 def test_our_own_picture_is_replaced_and_an_edited_one_is_copied(run, monkeypatch, has_font, form):
     monkeypatch.setattr(rendering, "can_render_japanese_in_png", lambda: has_font)
@@ -218,8 +208,7 @@ def test_our_own_picture_is_replaced_and_an_edited_one_is_copied(run, monkeypatc
     assert [path.read_bytes() for path in Path().glob("*.bak")] == [edited]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("verb", ["word", "slides"])
 def test_word_and_the_slides_warn_only_of_japanese_without_a_font(
     tmp_path, monkeypatch, capsys, verb

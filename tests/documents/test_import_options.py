@@ -13,6 +13,7 @@ from facts.inventory.to_design import to_design
 from facts.inventory.updating import update_design_from_inventory
 from facts.inventory.workloads import propose
 from facts.sections.machines import Machine
+from tests.support.long_proofs import thinned
 
 HEAD = "VM,CPU,Memory (GB),OS,Site\n"
 DESIGN = """# agreed with the customer
@@ -69,8 +70,7 @@ def designed(text):
     return to_design(propose(read_text(text)), "en")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("encoding", "newline"), [("utf-8", "\n"), ("utf-16", "\r\n")])
 def test_an_update_keeps_answers_overrides_signatures_and_comments(run, encoding, newline):
     FILE.write_text(DESIGN, encoding="utf-8")
@@ -143,9 +143,8 @@ def test_an_obstacle_stays_until_an_inventory_shows_that_it_is_gone():
         )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(15))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(15), 2))
 def test_an_update_holds_exactly_the_new_machines_and_is_idempotent(seed):
     chance = random.Random(seed)
     options = ((2, 4), (8, 16), ("Win2019", "Win2022", "RHEL"), ("East", "West"))

@@ -51,7 +51,7 @@ def test_a_range_gets_a_host_cluster():
     assert recommended(design, AS_OF).decision("platform", "Main site").racing == ("host-cluster",)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_releases_are_kept_beyond_forty_workloads():
     roles = ("sql", "web", "fs", "dns", "dhcp", "app")
     rows = [
@@ -93,8 +93,7 @@ def test_either_column_on_sql_server_counts():
     assert design.workloads[0].answers["product"] == "sql-server"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_machine_gets_a_method_that_cannot_move_it(language):
     systems = [W2022] * 4 + ["Windows Server 2003", "Solaris 10", "SUSE Linux", RANGE]

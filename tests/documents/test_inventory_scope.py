@@ -128,7 +128,7 @@ def test_a_list_may_mark_its_controllers(run):
     assert reasons(run(json.dumps(machines))[0]) == {"a": "controller"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_desktop_estate_is_called_one(run):
     rows = "Name,OS,vCPU,Memory (GB)\nPC1,Windows 10,2,4\nPC2,Windows 11,2,4\nAPP,Win2022,2,4\n"
     design, summary = run(rows)
@@ -160,8 +160,7 @@ def test_a_machine_that_is_gone_is_no_longer_left_out(run):
     ].left_out
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_machines_are_left_out_and_brought_back_without_the_list(run):
     before, _ = run(LEDGER)
     design, summary = run(None, "--update", str(FILE), "--exclude", "ERP02", "--exclude", "F*")

@@ -142,8 +142,7 @@ def design(*last_rows):
     return parse(text.encode()).design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_data_outside_the_disks_is_a_condition_on_its_vm(language):
     result = assess(design("NAS,2,8,100,5100"))
@@ -156,14 +155,14 @@ def test_data_outside_the_disks_is_a_condition_on_its_vm(language):
     assert measurements_of(result.advice.design).used_gb == 5 * 40 + 100
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("row", ["NAS,2,8,6000,5100", "NAS,2,64,100,165", "NAS,2,8,100,"])
 def test_use_that_the_disks_and_a_swap_file_explain_is_plainly_met(row):
     result = assess(design(row))
     assert (result.status, result.to_dict()["conditions"]) == ("met", [])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_stated_guest_storage_is_judged_instead():
     plain = design("NAS,2,8,100,5100")
     (workload,) = plain.workloads
@@ -171,8 +170,7 @@ def test_stated_guest_storage_is_judged_instead():
     assert assess(replace(plain, workloads=(stated,))).to_dict()["conditions"] == []
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("sizes", [",8,100,", "2,,100,", "2,8,,"])
 @pytest.mark.parametrize("names", [["OLD1"], ["OLD1", "OLD2"]])
 def test_a_missing_figure_is_asked_of_the_vms_that_lack_it(sizes, names):

@@ -107,8 +107,7 @@ def test_a_name_reads_as_itself_in_headings_and_lists(name: str) -> None:
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @given(st.text(max_size=60))
 def test_no_text_at_all_escapes_from_a_cell(name: str) -> None:
     text = table(["a", "b"], [[f"x{escape(name)}", "y"]])

@@ -32,7 +32,7 @@ NAMES = [*HOSTILE, "end", 'a"] --> b["', "%%{init: {}}%%", "```", "direction TB"
 NAMES[:0] = ["1. a", "- a", "_a_ b_c", "www.a.com", "fa:fa-car", "style a: #f;"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_block_stands_in_for_the_picture():
     advice = example("reference-design-2022")
     block = report(advice, "en").split("```")[1]

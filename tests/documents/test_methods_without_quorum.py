@@ -34,8 +34,7 @@ def summary_and_methods(design, language="en"):
     return text.partition("\n## 2")[0], text.partition("### 3.1 ")[2].partition("### 3.2 ")[0]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("memory", [256, 64])
 def test_the_table_names_the_change_that_it_assumes_and_the_summary_stays_unmet(memory):
     summary, methods = summary_and_methods(design_with(memory=memory))
@@ -45,18 +44,17 @@ def test_the_table_names_the_change_that_it_assumes_and_the_summary_stays_unmet(
     assert ("assuming enough capacity" in methods) == (memory == 64)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_japanese_caption_names_the_change():
     assert "No. 1 を実施した場合" in summary_and_methods(design_with(), "ja")[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cluster_with_a_witness_needs_no_such_assumption():
     assert "Without No." not in summary_and_methods(design_with(witness="disk"))[1]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_change_that_the_customer_has_declined_is_not_assumed():
     design = design_with()
     step = assess(design, AS_OF).to_dict()["plan"]["changes"][0]

@@ -8,6 +8,7 @@ from documents.report import engineer_notes, report
 from knowledge.text.catalogue import phrase
 from tests.support.designs.report_designs import SITE, advised
 from tests.support.example_advice import advised as example
+from tests.support.long_proofs import thinned
 from tests.support.outputs.rationale import chapter, rows, tables
 from tests.support.random_systems import random_advice
 
@@ -21,7 +22,7 @@ def two_systems(needs="", document=report):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("needs", "has_status"), [("", False), (", survive: {service: yes}", True)]
 )
@@ -40,9 +41,8 @@ def test_no_product_that_the_design_lacks_is_called_unchecked():
     assert not re.search("Azure|Replica|vendor", chapter(two_systems(), "Not checked"))
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(4), 4))
 def test_no_status_is_empty_no_answer_raw_and_each_use_one_figure(seed):
     text = report(random_advice(seed, 1 + 2 * seed), "en").partition("## 2. ")[2]
     for head, *body in tables(text):
@@ -52,7 +52,7 @@ def test_no_status_is_empty_no_answer_raw_and_each_use_one_figure(seed):
         assert all(cell.count("%") <= 1 for cell in columns.get("Use", ()))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_systems_that_cannot_wait_for_a_restart_share_one_sentence():
     text = report(example("reference-design-2022"), "ja")
     section = chapter(text, phrase("rationale.section.methods", "ja"))

@@ -11,7 +11,7 @@ from knowledge.text.briefing.risks import remaining_risk_titles
 from tests.support.jobs.choosing import about, taken
 from tests.support.outputs.rationale import explanations, findings, happens, rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 RISK = "Backups are lost with the site"
 DECLINED = "offsite: {backup: no}"
 SYSTEM = "product: file-server, processors: 2, memory: 8, disk_gb: 200"
@@ -47,7 +47,7 @@ def accepted_at(design, site):
     return choose(design, decision.id, "keep-local")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_declining_the_copy_adds_an_accepted_risk_and_choosing_back_removes_it():
     design = offices(Leeds="")
     declined = taken(design, "site-loss", "keep-local")
@@ -81,7 +81,7 @@ def test_a_replica_saves_the_data_but_not_its_earlier_versions():
     assert "Orders" not in consequence
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_open_decision_of_a_site_with_a_copy_does_not_reopen_the_risk():
     design = accepted_at(offices(Leeds="", York=DECLINED), "York")
     (consequence,) = accepted(design)
@@ -89,7 +89,7 @@ def test_the_open_decision_of_a_site_with_a_copy_does_not_reopen_the_risk():
     assert not risk_rows(design)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_accepting_it_at_one_site_does_not_accept_it_where_a_requirement_is_missed():
     required = "survive: {site: yes}, second_copy: {site: none}"
     design = offices(Leeds=DECLINED, York=DECLINED, orders=required)

@@ -14,7 +14,7 @@ from knowledge.customer_decisions.summary.states import states_of
 from tests.support.jobs.choosing import about, ordered, ordinary_design, taken
 from tests.support.outputs.rationale import chapter, shown_text
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 HEALTH_CHECK = """
 schema: 1
 as_of: 2027-01-05
@@ -31,7 +31,6 @@ def summary_of(design):
     return shown_text(chapter(report(assess(design)), "Summary"))
 
 
-@pytest.mark.long_sweep
 def test_an_open_off_site_backup_is_named_among_the_further_purchases_until_it_is_decided():
     design = parse(HEALTH_CHECK).design
     number, agreed = about(design, "site-loss").number, taken(design, "site-loss", "copy-backup")
@@ -48,7 +47,7 @@ def main_items(design):
     return [(item.site, item.kind, item.count) for item in items if item.kind in kinds]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(4))
 def test_each_open_recommendation_that_buys_equipment_is_in_a_list_or_named(seed):
     design = ordinary_design(random.Random(seed))
@@ -70,7 +69,6 @@ def test_each_open_recommendation_that_buys_equipment_is_in_a_list_or_named(seed
     assert buying <= mentioned
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(("assurance", "is_named"), [("yes", True), ("no", False)])
 def test_licences_that_are_counted_with_software_assurance_say_so(assurance, is_named):
     text = f"""

@@ -42,8 +42,7 @@ def test_the_closest_option_is_named_everywhere():
     assert re.search("^WEB: .*; restarts on another host", drawn, re.MULTILINE)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", thinned(range(16), 3))
 def test_all_outputs_name_the_option_built(seed):
     design = random_design(seed)

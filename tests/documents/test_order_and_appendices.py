@@ -50,8 +50,7 @@ def parts():
     return appendices(branches(), "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_lines_are_counted_and_their_speeds_are_not_added_up():
     (line,) = (row for row in order(text()) if row["Item"] == "WAN link for replication")
     assert (line["Quantity"], line["Where"]) == ("2", "1 each at Cardiff and Exeter")
@@ -60,7 +59,7 @@ def test_lines_are_counted_and_their_speeds_are_not_added_up():
     assert "2 WAN links for replication" in chapter(text(), "1. Summary")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_existing_line_is_named_once_and_as_carrying_no_copies():
     notes = chapter(text(), "Order list")
     assert notes.count("WAN link to Bristol") == 1
@@ -104,7 +103,7 @@ def test_machines_are_listed_site_by_site():
     assert sites == sorted(sites, key=["Bristol", *DEPOTS, "Swindon"].index)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_chapter_three_judges_is_not_judged_again():
     for part in (parts()["options"], engineer_notes(branches(), "en")):
         others = rows(part, "Setting", "Option", "Result")

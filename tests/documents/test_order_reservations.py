@@ -48,7 +48,7 @@ def summary_chapter(advice):
     return report(advice, "en").partition("\n## 2")[0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 @pytest.mark.parametrize(
     ("lists", "totals"),
@@ -74,8 +74,7 @@ def test_each_advised_option_settles_the_doubt(lists, totals, language):
         assert not any(vm.doubts for vm in found)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_doubt_stands_beside_the_figure_until_it_is_answered():
     advice = advice_of(run(MEGABYTES))
     marked = {item.kind for item in assessment_of(advice).order_items if item.doubts}
@@ -93,7 +92,7 @@ def test_doubted_memory_changes_only_hosts_that_are_not_stated(answer, figures):
     assert open_points(advice_of(run(HEAD + "a,2,4096,50"), answer)).figures == figures
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_open_migration_is_named_until_it_is_decided():
     text = "VM,CPU,RAM,Disk,In scope\nalpha,2,8,50,yes\nbeta,2,8,50,TBD"
     first = run(text)
@@ -107,8 +106,7 @@ def test_an_open_migration_is_named_until_it_is_decided():
         assert not open_points(advice_of(decided)).undecided
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "answer", "assumed"),
     [

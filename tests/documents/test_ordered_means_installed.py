@@ -22,6 +22,7 @@ from knowledge.text.estate.cables import new_part_title
 from knowledge.text.estate.order_lines import worded_order_items
 from knowledge.text.explanation import duration_text
 from tests.support.finished_designs import finished
+from tests.support.long_proofs import thinned
 from tests.support.outputs.workbook_cells import cells_of
 
 SIZE = {"site": "Port", "tier": "Gold", "processors": 2, "memory": 8, "disk_gb": 200}
@@ -87,9 +88,8 @@ def test_every_kind_of_part_and_copy_has_a_step_and_a_test():
         )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(5), 2))
 def test_ordered_means_installed(seed):
     context = seeded_estate(seed)
     plan, devices, jobs = steps(context), *(sheet_rows(context, it) for it in ("devices", "jobs"))

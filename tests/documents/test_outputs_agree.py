@@ -144,8 +144,7 @@ def test_member_without_quorum_is_not_drawn_as_taking_over():
     assert "automatic failover" not in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", thinned(range(12), 2))
 def test_outputs_agree_on_hosts_machines_and_copies(seed):
     design = random_design(seed)

@@ -60,7 +60,7 @@ def decided(text):
     return [cell for cell in cells if not cell.startswith(("Open", "To confirm"))]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_summary_has_the_background_first_and_the_decisions_last():
     summary = chapter(report(recommended(answered(), AS_OF), "en"), "1. Summary")
     parts = ["The lease ends.\n\nThe board", "**This design", "```mermaid", "| Failure |"]
@@ -75,7 +75,7 @@ def test_summary_has_the_background_first_and_the_decisions_last():
     assert (advised[backup], advised[spare]) == ("No recovery site.", "Buy a fourth host.")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_approved_version_is_a_record_with_the_names_and_dates_that_are_known():
     design = approved(recommended(answered(), AS_OF), "1.0", AS_OF, "C. Kato")
     text = report(recommended(design, "2026-12-31"), "en")
@@ -89,7 +89,7 @@ def test_an_approved_version_is_a_record_with_the_names_and_dates_that_are_known
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("edited", [answered("We patch at night."), answered(background="New.")])
 def test_words_that_are_changed_after_the_signature_are_not_approved(edited):
     signatures = signed(recommended(answered(), AS_OF), "1.0", AS_OF, "C. Kato").signed
@@ -101,8 +101,7 @@ def test_words_that_are_changed_after_the_signature_are_not_approved(edited):
     assert "Background and decisions" in chapter(text, "What changed since version 1.0")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_words_stay_text_in_markdown_word_and_the_records(language):
     advice = recommended(answered(MARKUP, f"# Aim {MARKUP}"), AS_OF)
@@ -126,7 +125,7 @@ def test_the_records_have_the_status_of_the_answer():
         assert record.startswith(f"---\nstatus: {status}\n")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_survives_unrelated_edits_but_never_moves_to_another_question():
     other = "- {name: Wiki, site: Main, product: other, processors: 1, memory: 2, disk_gb: 10}\n"
     edited = parse(DESIGN.replace("A. Sato", "D. Mori") + other).design
@@ -141,7 +140,7 @@ def test_an_answer_survives_unrelated_edits_but_never_moves_to_another_question(
     assert "No longer applies" in earlier
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_accepted_miss_is_not_accepted_for_another_limit():
     strict, stricter = (advice_on(DESIGN.replace("1 h", limit)) for limit in ("90 s", "30 s"))
     assert id_about(strict, "fails: ERP") != id_about(stricter, "fails: ERP")
@@ -175,8 +174,7 @@ def test_a_folded_or_windows_background_is_read_by_its_paragraphs():
     assert loaded.design.own_words.background == "One line.\n二行目。"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(4))
 def test_words_change_no_status_and_survive_saving_and_signing(seed):
     source, design = random.Random(seed), random_systems(seed, 1 + 2 * seed)

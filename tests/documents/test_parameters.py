@@ -56,8 +56,7 @@ def read(advice: Advice, fill: Filler, language: str = "en") -> list[dict[str, A
     return sites_of(build_plan_files(advice, language, found))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_filled_sheet_gives_the_plan_its_values(language: str) -> None:
     yokohama, okayama = read(advised(REFERENCE), usual({"prefix": "２４"}), language)
@@ -73,8 +72,7 @@ def test_a_filled_sheet_gives_the_plan_its_values(language: str) -> None:
     assert to_fill_in([yokohama, okayama]) == set()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_the_plan_needs_has_room_in_the_sheet() -> None:
     without_room = {}
     for seed in range(10):
@@ -85,8 +83,7 @@ def test_what_the_plan_needs_has_room_in_the_sheet() -> None:
     assert without_room == {}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_an_empty_sheet_changes_nothing() -> None:
     advice = advised(REFERENCE)
     found = read_parameter_sheet("p.xlsx", parameter_sheet_xlsx(advice, "ja"), "en")
@@ -94,7 +91,7 @@ def test_an_empty_sheet_changes_nothing() -> None:
     assert build_plan_files(advice, "en", found) == build_plan_files(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "witness", "place"),
     [
@@ -112,7 +109,7 @@ def test_every_witness_has_its_value(answers: dict[str, str], witness: str, plac
     assert read(advice, usual())[0]["Witness"][place] == "witness1"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_row_of_volumes_is_one() -> None:
     rows = [
         {("Yokohama", "volume-name"): name, ("Yokohama", "volume-disk"): disk}
@@ -125,7 +122,7 @@ def test_each_row_of_volumes_is_one() -> None:
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "written", "said"),
     [
@@ -160,8 +157,7 @@ def test_another_file_is_refused(content: bytes) -> None:
     assert len(read_parameter_sheet("p.xlsx", content, "ja").problems) == 1
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_command_takes_a_filled_sheet(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -182,8 +178,7 @@ def test_the_command_takes_a_filled_sheet(
     assert "is not a parameter sheet" in capsys.readouterr().err
 
 
-@pytest.mark.long_repeats(keep_every=5)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "cell", "reason"),
     [
@@ -224,7 +219,7 @@ def test_two_clusters_may_share_a_witness_share_but_not_a_witness_disk():
     assert read_filled(on_s2d, {"witness": r"\\fs\witness"}).problems == ()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_cells_are_read_as_engineers_write_them():
     typed = {
         "domain": "ｅｘａｍｐｌｅ．ｔｅｓｔ",
@@ -245,7 +240,7 @@ def test_cells_are_read_as_engineers_write_them():
     assert main["ReplicaServer"]["Thumbprint"] == "AB12CD"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("written", "unit"),
     [
@@ -269,7 +264,7 @@ def test_proposals_give_way_to_entries():
     assert (result.problems, result.value(("Main", "vlan", "management"))) == ((), 0)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_filled_released_sheet_is_enough_to_build_the_hosts(language):
     advice = advise(load(RELEASED / "two.yaml").design, AS_OF)
@@ -288,7 +283,7 @@ def test_a_filled_released_sheet_is_enough_to_build_the_hosts(language):
         }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_cluster_of_a_site_has_its_own_hosts_machines_and_copies():
     advice = design_advice(
         "replica",

@@ -9,7 +9,7 @@ from hyperv_ha_advisor import assess, report
 from knowledge.customer_decisions.approval.approving import approved
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 HOSTS = "standing: yes, host_release: 2022, host_cores: 16, host_installed_memory: 256"
 SIZE = "processors: 2, memory: 8, disk_gb: 100"
 
@@ -22,7 +22,6 @@ def text_of(sites, workloads):
     return report(assess(design_of(sites, workloads)))
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("backup", "said"),
     [("", "at most 24 hours old, we assume"), (", backup: {hours: 12}", "runs every 12 hours")],
@@ -58,7 +57,7 @@ LISTED = """{name: DB, site: Mill, product: other, disaster: {outage: 3 d, loss:
   machines: "name,processors,memory_gb,disk_gb,used_gb,obstacles\\nDB1,2,8,500,300,%s"}"""
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_space_in_use_of_some_vms_is_not_given_as_the_total():
     unlisted = f"{{name: App, site: Mill, product: other, {SIZE}}}"
     assert "shows 300 GB of data in use" in text_of(LEAVING, LISTED % "")
@@ -67,14 +66,13 @@ def test_the_space_in_use_of_some_vms_is_not_given_as_the_total():
     )
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_vm_with_a_raw_disk_is_not_assumed_to_have_only_virtual_disks():
     assumed = "all their data on virtual hard disks"
     assert assumed in text_of(LEAVING, LISTED % "")
     assert assumed not in text_of(LEAVING, LISTED % "raw-disk")
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("is_leaving", "cells", "stays"),
     [
@@ -97,7 +95,7 @@ def test_the_backup_risk_names_only_the_vm_whose_raw_disk_stays():
     assert "which a backup from the hosts leaves out. This applies to DB2." in text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_revision_history_names_a_changed_target_before_other_edits():
     site = "{name: Mill, host_release: 2025%s}"
     app = f"{{name: App, site: Mill, product: other, {SIZE}, tolerated: {{outage: %s}}}}"

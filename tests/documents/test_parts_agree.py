@@ -40,7 +40,7 @@ def mixed():
     return advice_on(*(own | DISASTER for own in (apps, PORTAL, DIRECTORY)), site=EXISTING)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_summary_counts_only_replicated_vms(mixed):
     vms = (vm for own in blueprint_of(mixed).workloads.values() for vm in own.machines)
     assert sum(vm.is_replica for vm in vms) == 3
@@ -75,7 +75,7 @@ def test_the_order_list_leaves_a_sufficient_link_to_the_capacity_table(mixed):
     assert "1,000 Mbps" not in chapter(text, "Order list")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_table_of_targets_has_every_event_and_the_retention():
     restore = {"restore": {"loss": "1 d", "outage": "2 d", "back_to": "30 d"}}
     text = report(
@@ -91,8 +91,7 @@ def test_the_table_of_targets_has_every_event_and_the_retention():
     assert "The backups of Shop have to be kept for 30 days." in text
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("rto", "is_opposed"), [("30 min", True), ("1 min", False)])
 def test_a_guest_cluster_is_marked_in_its_table_where_summary_opposes_it(rto, is_opposed):
     database = {"name": "DB", "product": "sql-server", "deployment": "fci"}
@@ -105,8 +104,7 @@ def test_a_guest_cluster_is_marked_in_its_table_where_summary_opposes_it(rto, is
     assert results["Host cluster alone"].startswith("Recommended (No.") is is_opposed
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_purpose_that_two_systems_share_names_neither():
     def database(name, vm, **more):
         machines = f"name,processors,memory_gb,disk_gb,purpose\n{vm},4,16,200,SQL Server\n"
@@ -128,8 +126,7 @@ def test_the_initial_replication_sends_only_replicated_vms(mixed):
     assert link.disks_gb == pytest.approx(3 * 200 * 2**30 / 10**9)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("assurance", ["yes", "no"])
 def test_standard_is_no_saving_where_the_hosts_are_licensed_as_enterprise(assurance):
     database = {"name": "DB", "product": "sql-server", "tolerated": {"outage": "2 min"}}
@@ -143,7 +140,7 @@ def test_standard_is_no_saving_where_the_hosts_are_licensed_as_enterprise(assura
     ) is is_by_host
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planned", "step"), [("14 TB", "from 12 TB to 14 TB"), (12317, "from 11,175 GB to 12,317 GB")]
 )
@@ -153,15 +150,14 @@ def test_both_ends_of_a_planned_extension_have_one_unit(planned, step):
     assert f"disk space for VMs at Kobe {step}." in report(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_extends_an_array_by_whole_terabytes():
     site = EXISTING | {"host_cores": 16, "host_memory": 256, "volume_gb": "2 TB"}
     advice = advice_on({"name": "Apps", "disk_gb": 3000}, site=site, has_recovery_site=False)
     assert re.search(r"Increase the disk space from 2 TB to \d+ TB\.", report(advice, "en"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_cluster_in_two_buildings_assumes_that_its_subnets_span_both(mixed):
     site = {"witness": {"two_places": "yes"}, "places": {"round_trip": "up-to-1"}}
     stretched = advice_on({"name": "Apps"} | DISASTER, site=site, has_recovery_site=False)

@@ -43,8 +43,7 @@ def opening(name):
     return summary_chapter(name).partition("\n#")[0].partition("```")[0]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "statement"),
     [
@@ -70,8 +69,7 @@ def test_a_system_that_stays_down_is_not_promised_a_restore():
     assert "off site. Files can then be restored" in backup.options[0]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_cause_has_one_row_with_its_final_figure():
     rows = changes("depot")
     assert rows[0]["Issue"] == "When a host fails, Depot has 224 GB of memory and needs 272 GB."
@@ -101,8 +99,7 @@ def test_a_missing_answer_has_a_row_and_nothing_is_promised():
     assert "cannot be judged" in opening("exchange-replica")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_concession_names_its_reason_and_its_method():
     (row,) = changes("no-data-loss")
     assert "within about 5 ms [1]" in row["Issue"]
@@ -110,8 +107,7 @@ def test_a_concession_names_its_reason_and_its_method():
     assert "relaxes a recovery target" in opening("no-data-loss")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_presumed_fact_is_an_if_and_then_a_condition_but_no_purchase():
     decision = assessed("no-data-loss").to_dict()["customer_decisions"][0]
     (fix,) = (own for own in decision["choices"] if own["label"].startswith("If the round trip"))
@@ -120,22 +116,20 @@ def test_a_presumed_fact_is_an_if_and_then_a_condition_but_no_purchase():
     assert all(item["kind"] != "upgrade" for item in after["order"])
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_usual_design_is_named_where_it_is_not_modelled():
     (row,) = changes("sql-and-azure")
     assert "replica on an Azure VM, which we do not assess [1]" in row["Issue"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_accepted_miss_is_not_called_met():
     ports = assessed("depot").to_dict()["plan"]["changes"][-1]["decision"]
     after = assess(choose(design("depot"), ports, "accept"))
     assert "accepted would stay unmet" in plan_outcome_sentence(after.advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_json_tells_what_its_choices_deliver():
     data = assessed("no-shared-storage").to_dict()
     schema = HERE.parents[1] / "docs" / "schemas" / "assessment.schema.json"
@@ -147,8 +141,7 @@ def test_the_json_tells_what_its_choices_deliver():
         assert data["plan"][key] == after[key]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_wording_the_plan_judges_no_design(monkeypatch):
     advice = assess(design("no-shared-storage")).advice
     numbered_decisions(advice)

@@ -18,7 +18,7 @@ from tests.support.example_advice import advised as example
 from tests.support.outputs.design_chapters import comparisons
 from tests.support.outputs.rationale import chapter, findings, rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 PROVISIONAL = phrase("front_page.buy.provisional", "en")
@@ -36,7 +36,6 @@ def proposed(design):
     return report(recommended(parse(design).design, AS_OF), "en")
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("site", "workload", "is_provisional", "may_be_two"),
     [
@@ -64,7 +63,7 @@ def test_a_guest_that_the_hosts_refuse_is_not_counted_again_as_out_of_support():
     assert ("Support has ended" in refused, "Support has ended" in outdated) == (False, True)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("is_required", [True, False])
 def test_running_alone_names_its_premise_and_the_controller_that_it_takes(is_required):
     text = proposed(BRANCH % ("yes" if is_required else "no"))
@@ -109,7 +108,7 @@ def test_the_appendix_counts_every_witness_share_and_summary_buys_none():
     assert "share" not in chapter(report(advice, "en"), "To buy")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_methods_for_like_servers_show_the_restart_of_the_slowest():
     hosts = "host_release: 2025, host_count: 2, shared_storage: {iscsi: yes}"
     server = "product: file-server, processors: 2, disk_gb: 90, tolerated: {outage: 4 h}"
@@ -136,7 +135,7 @@ workloads:
     assert [*restart.values()][-1].startswith(duration_range_text(busy, "en"))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_number_that_two_sites_share_is_not_read_as_their_sum():
     advice = recommended(
         parse(BRANCH.replace("2025}", "2025, host_count: 2}") % "no").design, AS_OF
@@ -168,7 +167,7 @@ def listed_databases(name, system, **answers):
     return Entity(name, answers, machines).named_by_advisor(name)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("system_tells_apart", [True, False])
 def test_assumptions_about_two_sets_of_one_size_keep_their_own_rows(system_tells_apart):
     systems = ("2012", "2016")

@@ -165,7 +165,7 @@ workloads:
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_product_that_asks_for_hyper_v_replica_is_told_its_support():
     advice = recommended(parse(ASKING_FOR_REPLICA).design, DATE)
     english, japanese = (

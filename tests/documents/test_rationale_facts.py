@@ -16,7 +16,7 @@ from tests.support.example_advice import AS_OF
 from tests.support.example_advice import advised as example
 from tests.support.outputs.rationale import chapter, findings, rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 APP = f"  - {{name: A, site: S, product: other, {SIZE}}}\n"
@@ -29,7 +29,7 @@ def why_standalone(advice):
     return row["Why"]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_proposed_standalone_hosts_do_not_blame_missing_storage():
     first = recommended(parse(SITE % "host_release: 2025" + CONTROLLERS).design, AS_OF)
     (advice,) = (
@@ -113,7 +113,6 @@ def test_typical_sizes_are_to_be_confirmed_in_summary_and_listed_as_an_assumptio
     assert text.count("typical values") == 2
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("host", "releases"),
     [
@@ -176,7 +175,7 @@ def test_the_old_platform_and_machines_listed_by_their_role_are_named_plainly():
     assert "| Domain controller |" in text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_campus_cluster_does_not_take_the_credit_for_a_group_on_it():
     design = parse(
         SITE
@@ -193,7 +192,7 @@ def test_a_campus_cluster_does_not_take_the_credit_for_a_group_on_it():
     assert "At least 2 ports at 10 Gbps and 2 ports at 25 Gbps" in switch
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_loss_of_transactions_applies_to_every_replicated_system():
     copied = f"site: S, {SIZE}, survive: {{site: yes}}, second_copy: {{site: Far}}"
     design = f"""schema: 1

@@ -23,7 +23,7 @@ from tests.support.example_advice import AS_OF, designed
 from tests.support.outputs.rationale import chapter, findings, happens, order, rows, tables
 from tests.support.random_estates import TOPOLOGIES, random_estate
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 LEDGER = """Name,Purpose,OS,vCPU,Memory (GB),Disk (GB),Importance
@@ -121,7 +121,7 @@ def test_a_verdict_that_rests_on_a_purchase_and_a_vendor_says_so():
     assert all(word in on_screen for word in ("second storage", "mirror", "witness"))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_one_that_rests_on_nothing_is_plainly_met():
     text = report(recommended(designed("sized-small-firm-2025"), AS_OF), "en")
     summary = chapter(text, "1. Summary")
@@ -153,7 +153,7 @@ def test_a_part_of_a_system_is_not_called_by_the_name_of_the_whole():
     assert display_name_for_subjects(blueprint, blueprint.workloads, "ja") == "全 9 台"
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_stays_behind_is_counted_in_summary_and_named_in_the_appendix():
     text = report(estate(), "en")
     assert re.search("runs 113 virtual machines.* leaves out 7 VMs", chapter(text, "1. Summary"))
@@ -177,7 +177,7 @@ def test_ended_support_is_counted_in_machines():
     assert support["Windows Server 2022"].startswith("Supported")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_identical_sites_are_described_once():
     text = report(branches(), "en")
     (servers,) = (row for row in order(text) if row["Item"] == "Server")
@@ -190,7 +190,7 @@ def test_identical_sites_are_described_once():
     }
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_stopped_service_is_restarted_only_where_it_is_watched():
     advice = recommended(designed("reference-design-2022"), AS_OF)
     stopped = happens(engineer_notes(advice, "en"), "its service stops")
@@ -212,7 +212,7 @@ def test_prices_get_columns_and_ports_then_have_lines_of_their_own():
     assert [row["Quantity"] for row in priced if row["Item"] == "HBA port"] == ["8"]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_limits_that_come_with_a_tier_are_not_listed_as_unused_answers():
     text = "schema: 1\ntiers: [{name: Low, survive: {site: no}, disaster: {outage: 3 d}}]\n"
     text += "sites: [{name: S, host_release: 2025}]\n"
@@ -271,7 +271,7 @@ def test_a_remark_is_kept_beside_a_column_of_annotations():
     ]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_copies_at_two_sites_get_a_row_each_and_keep_the_growth_of_their_own():
     copied = "product: other, memory: 9, processors: 2, disk_gb: 80, survive: {site: yes}"
     advice = from_text(
@@ -285,7 +285,7 @@ def test_copies_at_two_sites_get_a_row_each_and_keep_the_growth_of_their_own():
     assert "20 % growth for the VMs of HQ. Replicas grow with their source." in text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_two_controllers_replicate_to_each_other_and_need_no_replica():
     controllers = "name: DC, site: S, product: ad-domain-controller, instances: 2"
     database = "name: DB, site: S, product: sql-server, tolerated: {outage: 1 min}"
@@ -316,7 +316,7 @@ def test_machines_that_miss_one_limit_get_one_decision_with_each_cure():
     assert re.search(r"\bDC\b.*several domain controllers", missed["Our recommendation"])
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_support_that_ends_within_a_year_has_to_be_arranged_for():
     """Windows Server 2016 is supported until 12 January 2027, and 2019 two years longer."""
     site, lab = "{name: S, host_release: 2025}", "name: Lab, site: S, product: other, guest_system:"
@@ -325,7 +325,7 @@ def test_support_that_ends_within_a_year_has_to_be_arranged_for():
     assert "Upgrade Lab" not in later
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_site_does_not_take_the_growth_of_a_controller_that_is_added_there():
     size = "memory: 8, processors: 2, disk_gb: 80"
     advice = from_text(
@@ -373,7 +373,7 @@ def samples():
         yield recommended(random_estate(seed, 8, topology), AS_OF)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rationale_keeps_the_form(language):
     for advice in samples():
@@ -396,7 +396,7 @@ def test_every_rationale_keeps_the_form(language):
         assert bool(captions) == (language == "ja")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_no_requirement_that_is_missed_is_absent_from_summary():
     words = {"not-met": "Not met", "at-risk": "At risk", "unknown": "Unknown"}
     for advice in samples():
@@ -420,7 +420,7 @@ def test_a_remedy_belongs_to_a_warning_that_also_says_what_can_happen(language):
         assert wording_catalogue()[key][language].endswith((".", "。"))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
     design = parse("""
     schema: 1
@@ -437,7 +437,7 @@ def test_a_recovery_site_that_the_advisor_picked_is_named_as_a_proposal():
     assert f"Recovering at {target} is our proposal" in report(advice, "en")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_direct_cables_and_a_running_controller_are_told_as_such():
     design = parse("""
     schema: 1

@@ -14,7 +14,7 @@ from tests.support.designs.report_designs import proposed
 from tests.support.outputs.design_chapters import protection
 from tests.support.outputs.rationale import chapter, explanations, findings, happens, rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SITE_LOSS = "Backup and loss of the site"
@@ -89,7 +89,7 @@ def test_an_added_controller_grows_with_its_own_site():
     assert assessment.capacities[cluster.name].case_with_hosts_down(0).memory.needed[1] == 16
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_vms_that_were_added_by_their_role_keep_its_name():
     text = report(branch(), "en")
     assert "we add a domain controller at Exeter" in text
@@ -180,7 +180,7 @@ def test_a_branch_that_recovers_at_another_site_gets_no_idle_second_host():
     assert [own.hosts for own in assessment.blueprint.clusters_at("Cardiff")] == [1]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_stated_line_without_copies_is_shown_and_told_from_the_one_to_order():
     text = report(depot_that_recovers_elsewhere(), "en")
     assert "Replication to Swindon needs a new WAN link" in chapter(text, "Order list")
@@ -256,7 +256,7 @@ def test_a_restore_is_met_only_with_replacement_hosts_and_asks_for_them():
     assert "within 12 h" in asked.text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_failover_to_azure_says_so_and_assumes_nothing_against_it():
     text = offsite("azure: yes, azure_mbps: 100")
     (lost,) = happens(text, "its site is lost").values()
@@ -280,7 +280,6 @@ workloads:
 """)
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("lines", "target"),
     [
@@ -297,7 +296,7 @@ def test_a_branch_copies_over_the_line_that_it_has(lines, target):
     assert sites == {"ERP": "Bunker", "Tills": target}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_designs_are_named_by_the_site_at_which_they_differ():
     advice = head_office(["HQ, Bunker", "HQ, Depot"], outage="15 min")
     text = chapter(report(advice, "en"), "Designs compared")

@@ -18,6 +18,7 @@ from knowledge.text.plan.minutes import design_with_plan
 from knowledge.text.plan.result_paragraph import result_sentences
 from knowledge.text.plan.results import opening_result
 from screens.results.banner_text import sentences_with_plan
+from tests.support.long_proofs import thinned
 from tests.support.paths import ROOT
 
 AS_OF = "2027-01-04"
@@ -283,9 +284,8 @@ DESIGNS = sorted(
 )
 
 
-@pytest.mark.long_repeats(keep_every=15)
-@pytest.mark.sweep
-@pytest.mark.parametrize("path", DESIGNS)
+@pytest.mark.slow
+@pytest.mark.parametrize("path", thinned(DESIGNS, 15))
 def test_the_result_never_claims_more_than_was_assessed(path):
     for design in decision_states(stored(path)):
         check_result_against_status(advised(design))

@@ -7,7 +7,7 @@ from tests.support.designs.fix_designs import AD, DR, LINK, MAIN, design_of, sys
 from tests.support.jobs.plans import after_plan
 from tests.support.outputs.rationale import chapter, findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 RUNNING = {"standing": True, "host_release": 2022, "host_cores": 16, "host_installed_memory": 256}
 ARRAY = MAIN | RUNNING | {"host_count": 3, "shared_storage": {"iscsi": True}, "volume_gb": 12000}
@@ -40,7 +40,7 @@ def test_a_lack_of_disk_space_never_makes_us_recommend_a_single_domain_controlle
     assert "Run one domain controller" not in row["Our recommendation"]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_dag_with_one_local_member_says_where_it_fails_over():
     mail = system("Mail", "exchange", 8, 64, 1500, product_release=2025, second_copy={"site": "DR"})
     mail |= {"tolerated": {"outage": "30 min"}, "disaster": {"outage": "8 h", "loss": "1 h"}}
@@ -51,7 +51,7 @@ def test_a_dag_with_one_local_member_says_where_it_fails_over():
     assert "only one member at Main. If that server stops, the member at DR takes" in protection
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_lack_of_memory_does_not_hide_which_guest_cluster_a_target_needs():
     site = MAIN | {"host_count": 3, "host_cores": 16, "host_installed_memory": 128}
     site |= {"shared_storage": {"iscsi": True}}
@@ -67,7 +67,6 @@ def test_a_lack_of_memory_does_not_hide_which_guest_cluster_a_target_needs():
     assert any(cell.startswith("Keep the guest cluster") and "DB" in cell for cell in advice)
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("is_reported", [True, False])
 def test_the_summary_states_a_replica_as_a_fact_only_if_it_was_reported(is_reported):
     reserve = DR | RUNNING | {"host_count": 1, "volume_gb": 9000, "local_controller": "outside"}

@@ -58,8 +58,7 @@ workloads:
 """
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["ja", "en"])
 @pytest.mark.parametrize("design", ["reference", "yes", "unknown"])
 def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -> None:
@@ -72,7 +71,7 @@ def test_two_sites_and_six_workloads_stay_readable(design: str, language: str) -
         assert sum(map(len, beside.values())) <= LONGEST_APPENDICES
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_summary_comes_first_and_stands_by_itself() -> None:
     text = report(example("fci-on-vhd-set-2019"), "en")
     assert re.findall(r"^## (.*)$", text, re.MULTILINE) == [
@@ -86,7 +85,7 @@ def test_the_summary_comes_first_and_stands_by_itself() -> None:
     assert any("Two layers of clusters" in row["Issue"] for row in findings(text))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("host", "machine", "said"),
     [
@@ -147,8 +146,7 @@ REFUSED = {
 }
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", REFUSED)
 def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> None:
     text, said = REFUSED[name]
@@ -165,8 +163,7 @@ def test_a_refusal_stands_first_with_its_reason_and_the_way_out(name: str) -> No
     assert any(way_out.lower() in option.lower() for option in detail.options)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_placeholder_that_a_design_leaves_open_stops_no_report() -> None:
     text = SITE % (
         "host_release: 2025, host_count: 3, shared_storage: {s2d: yes}, witness: {two_places: yes}"
@@ -175,7 +172,7 @@ def test_a_placeholder_that_a_design_leaves_open_stops_no_report() -> None:
     assert all(in_one(advice, language) for language in ("ja", "en"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_workloads_told_alike_are_told_once() -> None:
     names = [f"APP{number:02}" for number in range(30)]
     lines = [f"  - {{name: {one}, site: S, product: print-server}}\n" for one in names]
@@ -187,8 +184,7 @@ def test_workloads_told_alike_are_told_once() -> None:
     assert all(one in answers for one in names)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_source_cited_is_listed_once() -> None:
     text = in_one(advised(ESTATE % "yes"), "en")
     listed = re.findall(r"^(\d+)\. \[.+\]\(https?://", text, re.MULTILINE)
@@ -212,7 +208,7 @@ def test_figures_are_numbered_and_embedded_by_their_relative_address() -> None:
     assert "![" not in report(advice, "ja")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_tasks_stand_in_working_order() -> None:
     tasks = engineer_notes(example("reference-design-2022"), "en")
     order = ["Create a virtual switch", "Validate the cluster", "Add the LUNs as CSV", "Rehearse"]
@@ -256,8 +252,7 @@ def at_random(seed: int) -> Advice:
     return advise(unknown_at(design, asked_places(design)[seed::9]) if seed % 2 else design, AS_OF)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     wrong = []
@@ -282,8 +277,7 @@ def test_any_design_is_told_and_nothing_said_is_lost(language: str) -> None:
     assert wrong == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_summary_names_nothing_that_is_not_taken() -> None:
     wrong = []
     for seed in SEEDS:
@@ -297,8 +291,7 @@ def test_the_summary_names_nothing_that_is_not_taken() -> None:
     assert wrong == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_refusal_has_a_reason() -> None:
     wrong = [
         (seed, one.what)
@@ -309,8 +302,7 @@ def test_every_refusal_has_a_reason() -> None:
     assert wrong == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_hostile_names_stay_text_everywhere() -> None:
     named = {f"W{number}": name for number, name in enumerate(HOSTILE)}
     lines = [f"  - {{name: {key}, site: SITE, product: print-server}}" for key in named]

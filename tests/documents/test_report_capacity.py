@@ -29,8 +29,7 @@ def problems(text):
     return " ".join(row["Issue"] for row in findings(text))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("memory", "left", "use"), [(128, 384, 78), (64, 192, 155)])
 def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use):
     """37 machines of 8 GB take 296 GB; three hosts are left of four."""
@@ -44,7 +43,7 @@ def test_the_verdict_stands_on_the_first_pages_with_the_remedy(memory, left, use
     assert ("each of the 4 hosts from 64 to 112 GB" in advice) == (memory == 64)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_second_site_is_told_to_be_too_small_for_what_fails_over_there() -> None:
     text = report(advised(LOADED % (128, 1000)), "en")
     assert "When Main is lost, DR has 64 GB of memory and needs 296 GB." in problems(text)
@@ -54,8 +53,7 @@ def test_the_second_site_is_told_to_be_too_small_for_what_fails_over_there() -> 
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_line_that_is_too_slow_is_told_with_the_one_that_would_do() -> None:
     """37 machines change 6 GB each in 8 hours, GB as Windows counts them: 66.2 Mbps."""
     for line in (20, 100):
@@ -65,7 +63,7 @@ def test_a_line_that_is_too_slow_is_told_with_the_one_that_would_do() -> None:
         assert (f"has {line} Mbps, and replication needs 87 Mbps" in problems(text)) == (line == 20)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_figures_nothing_is_guessed() -> None:
     text = report(advised(LOADED.replace("memory: 8, ", "") % (128, 100)), "en")
     assert "We cannot yet say whether this design meets" in chapter(text, "1. Summary")
@@ -75,7 +73,7 @@ def test_without_figures_nothing_is_guessed() -> None:
     assert not [row for row in rows(text, "Resource") if row["Resource"].startswith("Memory")]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_appendix_leads_to_the_figures_of_the_chapter() -> None:
     advice = advised(LOADED % (128, 100))
     details = appendices(advice, "en")["details"]
@@ -89,7 +87,7 @@ def test_the_appendix_leads_to_the_figures_of_the_chapter() -> None:
     assert [row["Bandwidth needed"] for row in rows(details, "From", "To")] == [line["Needed"]]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_method_names_only_what_the_design_has() -> None:
     copied = appendices(advised(LOADED % (128, 100)), "en")["details"]
     assert ("logs of Hyper-V Replica" in copied, "Exchange" in copied) == (True, False)
@@ -100,8 +98,7 @@ def test_a_method_names_only_what_the_design_has() -> None:
     assert [word for word in ("Replica", "Bandwidth", "SQL") if word in details] == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_shortage_is_told_once_and_points_to_its_change() -> None:
     advice = advised(LOADED % (64, 100))
     assert assessment_of(advice).exit_status == 1
@@ -120,7 +117,7 @@ def test_a_method_is_ours_and_only_the_published_figure_has_a_footnote() -> None
     assert re.search(r"30 % growth by default \\\[\d+\\\]\.", published)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_licence_arithmetic_has_no_footnotes_and_each_term_behind_it_has_one() -> None:
     text = appendices(advised(LOADED % (128, 1000)), "en")["details"]
     counts = rows(text, "Edition", "Core licences")

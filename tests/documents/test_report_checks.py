@@ -20,7 +20,7 @@ from tests.support.finished_designs import finished
 from tests.support.outputs.rationale import chapter, happens, rows
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 FCI = ROOT / "examples" / "fci-on-vhd-set-2019.yaml"
@@ -60,7 +60,7 @@ def test_an_assumption_names_its_machines_unless_it_is_about_all() -> None:
         assert [row["Applies to"] for row in table if words in row["We assume"]] == [whom]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_notes_have_every_assumption_that_a_search_finds_to_turn_a_choice() -> None:
     advice = advised("fci")
     listed = {row["Item"] for row in rows(told("fci"), "Item", "Assumption")}
@@ -85,7 +85,7 @@ def test_a_report_tries_no_assumption(monkeypatch: pytest.MonkeyPatch) -> None:
     assert "Assumptions to confirm" in in_one(advised("fci"), "en")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_neither_order_nor_what_was_judged_before_changes_a_byte() -> None:
     design = advised("fci").design
     turned_round = replace(design, workloads=tuple(reversed(design.workloads)))
@@ -115,7 +115,7 @@ def test_what_if_names_the_smallest_sets_and_what_they_take(
     assert "(SQL): 「いいえ」 (仮定) を「はい」に変更 (設定の変更が必要)\n" in japanese
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_if_tells_every_option_that_is_not_suitable_yet(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
@@ -141,7 +141,7 @@ def test_what_if_says_where_nothing_helps(
     assert "どの回答を変更しても採用不可 (確認済み)。" in capsys.readouterr().out
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_hangs_on_begins_with_what_was_assumed(capsys: pytest.CaptureFixture[str]) -> None:
     assert command_line.main(["hangs-on", str(FCI), "--lang", "en"]) == 0
     out = capsys.readouterr().out

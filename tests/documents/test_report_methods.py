@@ -26,7 +26,7 @@ from tests.support.example_advice import designed
 from tests.support.outputs.design_chapters import LOCAL, cited, comparisons, protection
 from tests.support.outputs.rationale import chapter, findings, rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 CLUSTER = SITE % "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
@@ -49,7 +49,7 @@ def verdicts(table):
     return {method: re.split(r"[:.]| \(", row["verdict"])[0] for method, row in table.items()}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @each("seed", range(3))
 def test_all_outputs_name_the_same_method(seed):
     design = random_design(seed)
@@ -94,7 +94,7 @@ def test_no_design_is_called_chosen_that_the_document_does_not_describe(site):
     assert rows(report(advice, "en"), "Design", "Result") == []
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_designs_that_would_read_alike_are_not_listed_twice():
     advice = recommended(parse("schema: 1\n" + branches(4)).design, AS_OF)
     table = rows(report(advice, "en"), "Relative cost")
@@ -159,7 +159,7 @@ def test_each_method_has_the_vendors_statement_with_its_source():
         assert cited(text, row["support"])
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_machines_of_one_product_are_compared_once_and_a_release_is_excluded_by_name():
     systems = ["2012"] * 7 + ["2008 R2"] * 5
     lines = (f"sql{n:02},Windows Server {system},4,16,100" for n, system in enumerate(systems))
@@ -197,7 +197,6 @@ def test_what_is_merely_unanswered_is_not_called_unsupported():
         assert (verdicts(table)["Guest cluster with shared disks"] == "Not supported") is refused
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("site", "kinds"),
     [
@@ -231,7 +230,7 @@ def test_copies_within_one_site_are_not_said_to_be_elsewhere(product):
     assert f"**Loss of the site.** {phrase('why_design.copy.nothing.all', 'en')}" in text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_replica_is_not_held_out_where_the_hosts_or_the_product_rule_it_out():
     def told(design):
         return site_loss(report(advised(design), "en"))
@@ -245,7 +244,7 @@ def test_replica_is_not_held_out_where_the_hosts_or_the_product_rule_it_out():
         assert (offer in text, refusal in text) == (False, True)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_cluster_in_two_locations_holds_also_the_machines_that_need_not_survive():
     design = designed("sized-campus-2025")
     relaxed = [
@@ -259,7 +258,6 @@ def test_a_cluster_in_two_locations_holds_also_the_machines_that_need_not_surviv
     assert row["Replication"].endswith("(campus cluster)")
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(("edition", "expected"), [("standard", True), ("enterprise", False)])
 def test_a_cluster_instance_with_a_standby_says_why_it_is_no_availability_group(edition, expected):
     hosts = "host_release: 2025, host_count: 3, shared_storage: {iscsi: yes}"
@@ -279,7 +277,7 @@ def test_a_wish_that_is_not_followed_is_named_with_its_reason():
     assert source("guest-cluster-needs-shared-storage") in cited(text, line)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_servers_in_both_locations_are_named_beside_the_mirror():
     text = report(recommended(designed("sized-campus-2025"), AS_OF), "en")
     copies = {row["Systems"]: row["Replication"] for row in protection(text)}
@@ -298,7 +296,6 @@ def test_an_exception_for_both_layers_is_stated_once():
     assert text.count("Approved exception: Budget") == 1
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("language", "words"),
     [

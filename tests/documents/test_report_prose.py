@@ -24,7 +24,7 @@ from tests.support.knowledge.scenario_files import dated_advice, scenarios
 from tests.support.outputs.rationale import chapter, explanations, findings, happens, rows
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 PARTS = 96
@@ -68,9 +68,9 @@ def options_not_taken(advice, language):
     return "\n".join(["", "## 1", *all_options_not_chosen_table(context)])
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, PARTS))]
+    "part", [0, *(pytest.param(part, marks=pytest.mark.release) for part in range(1, PARTS))]
 )
 def test_no_scenario_reads_as_assembled(part):
     problems = {}
@@ -151,7 +151,7 @@ def test_commands_are_for_the_engineer():
     assert not re.search(FAULTS["command"], without_sources)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_equal_results_share_a_row_with_the_strictest_limit_and_a_miss_keeps_its_own():
     line = "  - {name: W%d, site: S, product: other, tolerated: {outage: %d min}}\n"
     advice = advised(CLUSTER + "".join(line % (number, number) for number in (1, *range(10, 35))))
@@ -169,7 +169,7 @@ def proposed_report(name):
     return api.report(api.assess(api.load(ROOT / "examples" / f"{name}.yaml")), "en")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_campus_is_judged_by_the_loss_of_one_location():
     text = proposed_report("sized-campus-2025")
     summary = chapter(text, "1. Summary")
@@ -179,7 +179,7 @@ def test_a_campus_is_judged_by_the_loss_of_one_location():
     assert (database.outage, database.target.partition(",")[0]) == ("1 min", "RTO 5 min")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_is_proposed_is_not_called_assumed():
     text = proposed_report("sized-small-firm-2025")
     absent = ["hosts (assumed)", "Shared FC-SAN", "In this design, the trust", "Office-1"]
@@ -203,7 +203,7 @@ def test_growth_that_nobody_stated_is_an_assumption():
     assert "will not grow" not in report(advised(grown + workload), "en")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_proposed_requirement_is_marked_as_assumed():
     design = """schema: 1
 sites: [{name: S, host_release: 2025}, {name: DR, role: dr, host_release: 2025}]
@@ -251,7 +251,7 @@ workloads:
     assert rows(report(advice, "en"), "Failure")[-1]["Failure"] == "Loss of Mill"
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_risks_of_a_cure_that_two_systems_share_are_told_once_for_both():
     name = "Hyper-V Replica came with 2012, so neither end may be older."
     (scenario,) = (one for one in scenarios() if one.name == name)

@@ -50,7 +50,7 @@ TOPICS = [
 """Example, setting, what its value shows, and the records that its row cites."""
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_each_topic_of_the_guidance_stands_in_the_main_text_with_its_source(language):
     texts = {name: report(example(name), language) for name in (FCI, OLD, REFERENCE)}
@@ -63,7 +63,7 @@ def test_each_topic_of_the_guidance_stands_in_the_main_text_with_its_source(lang
         assert {guidance()[record].primary.source for record in records} <= sources, setting
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_network_has_its_redundancy_switch_and_role():
     table = rows(report(example(REFERENCE), "en"), "Network", "Redundancy")
     for pattern in (
@@ -75,7 +75,7 @@ def test_each_network_has_its_redundancy_switch_and_role():
     assert "lowest metric" in chapter(report(example(OLD), "en"), "Networks")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_ports_that_networks_share_are_counted_once():
     text = in_one(example(FCI), "en")
     ports = (row["Ports of each host"] for row in rows(text, "Network", "Ports of each host"))
@@ -83,14 +83,14 @@ def test_ports_that_networks_share_are_counted_once():
     assert sum(int(count[1]) for count in counts if count) == 2
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_memory_files_take_room_only_where_machines_are_saved():
     (saved,), (shut_down,) = (settings(in_one(example(n), "en"), "space") for n in (FCI, REFERENCE))
     assert ("memory file" in saved["Value"], "memory file" in shut_down["Value"]) == (True, False)
     assert shut_down["Why"].endswith(phrase("settings.space.not-saved", "en"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_plans_for_networks_that_are_not_followed_or_have_a_drawback_are_named():
     text = chapter(report(example("planned-networks-2022"), "en"), "Networks")
     assert "needs 11 ports and has 8 (No. 2)" in text
@@ -98,8 +98,7 @@ def test_plans_for_networks_that_are_not_followed_or_have_a_drawback_are_named()
     assert "single point of failure" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
     site = "host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}, standing: yes"
     text = report(advised(SITE % f"{site}, wishes: {{witness: nothing}}" + WORKLOAD), "en")
@@ -110,7 +109,7 @@ def test_what_is_found_at_a_site_in_operation_stands_with_what_is_recommended():
     assert phrase("assessment.recommended.witness", "en") in row["Why"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_on():
     site = "host_release: 2022, host_count: 4, shared_storage: {iscsi: yes}"
     exception = "{decision: csv_file_system, option: refs, reason: Policy, decided_by: K. Abe}"
@@ -124,8 +123,7 @@ def test_an_exception_names_who_approved_it_and_an_open_setting_what_it_depends_
     assert "Depends on" in row["Why"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_more_branches_of_the_same_kinds_add_no_row():
     def sizes(count):
         text = report(recommended(parse("schema: 1\n" + branches(count)).design, AS_OF), "en")
@@ -134,8 +132,7 @@ def test_more_branches_of_the_same_kinds_add_no_row():
     assert sizes(5) == sizes(9)
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "absent"),
     [
@@ -158,8 +155,7 @@ def test_what_does_not_apply_is_left_out(site, absent):
     assert [word for word in absent if word in told] == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_only_a_clustered_site_gets_a_broker():
     advice = advised(
         "schema: 1\nsites:\n"
@@ -204,8 +200,7 @@ def test_each_detail_follows_from_a_rule_and_is_worded():
             assert first_existing_phrase(keys, language, **values)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_refers_to_nothing_that_it_does_not_contain(language):
     assert dangling("See Appendix C and list 2.") == ["2", "C"]

@@ -23,8 +23,7 @@ workloads:
 LEAVING = DESIGN % ", vsphere: {leaving: yes, hosts: 5, host_memory: 384}"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_move_is_planned_only_where_there_is_one_and_counts_machines(language):
     title = phrase("report.chapter.vsphere", language)
@@ -51,8 +50,7 @@ def test_the_chapter_counts_the_waves_and_an_appendix_lists_them():
     assert phrase("leaving.waves", "en", vms="45 VMs", hosts=5, waves=len(waves)) in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_hosts_that_cannot_carry_the_move_are_not_passed_over():
     text = report(advised(LEAVING.replace("host_memory: 512", "host_memory: 64")), "en")
     assert phrase("leaving.no-plan", "en") in text

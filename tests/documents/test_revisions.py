@@ -168,7 +168,7 @@ def test_machines_that_are_left_out_are_not_called_removed():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hundreds_of_resized_machines_take_one_row():
     earlier = sign(design(700, hosts=16, memory=2, open_sizes=True))
     _, areas = section(context_of(revised(design(700, 16, memory=4, open_sizes=True), earlier)))
@@ -248,7 +248,7 @@ def renamed(own, kind, *steps):
     return parse(write(own)).design
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "steps"),
     [

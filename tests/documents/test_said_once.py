@@ -48,9 +48,9 @@ def to_buy(text):
     return text.partition("### To buy")[2].partition("\n###")[0].lower()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 class TestHealthCheck:
-    @pytest.mark.long_sweep
+    @pytest.mark.release
     def test_the_lack_of_memory_stands_in_summary_in_its_entry_and_in_the_figures(self):
         text = rationale(HEALTH_CHECK)
         assert "224 GB" in chapter(text, "1. Summary")
@@ -68,7 +68,7 @@ class TestHealthCheck:
         ]
         assert "in addition to the findings in section 2.2" in section
 
-    @pytest.mark.long_sweep
+    @pytest.mark.release
     def test_a_risk_is_still_told_once_its_decision_is_made(self):
         decisions = assessed(HEALTH_CHECK).to_dict()["customer_decisions"]
         (hosts,) = (entry for entry in decisions if entry["number"] == 6)
@@ -131,13 +131,12 @@ def test_whatever_can_be_ordered_as_an_upgrade_is_named_as_a_thing():
     assert not unnamed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_second_switch_is_one_switch():
     assert "beyond the requirements: 1 switch" in to_buy(report(assess(office(ONE_SWITCH))))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_file_server_that_is_replaced_is_not_also_kept():
     text = to_buy(rationale("single-file-server"))
     assert "beyond the requirements: a storage system with smb 3" in text
@@ -147,7 +146,7 @@ def test_a_file_server_that_is_replaced_is_not_also_kept():
     assert ("servers" in kept, "storage" in kept) == (True, False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_to_buy_calls_immutable_what_the_order_does():
     text = rationale("long-retention")
     assert "immutable" in chapter(text, "Order list")
@@ -155,8 +154,7 @@ def test_to_buy_calls_immutable_what_the_order_does():
     assert "off-site backup (immutable)" not in to_buy(text)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("days", "has_yearly"), [(90, False), (365, False), (730, True)])
 def test_the_order_leads_with_the_required_retention(days, has_yearly):
     text = report(assess(design("long-retention", ("90 d", f"{days} d"))))
@@ -165,15 +163,14 @@ def test_the_order_leads_with_the_required_retention(days, has_yearly):
     assert ("yearly" in section) == has_yearly
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_opening_quotes_no_planned_answer():
     opening = chapter(rationale("planned-upgrade"), "1. Summary").strip().partition("\n")[0]
     assert "planned" in opening
     assert "Guest OS" not in opening
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(("language", "word"), [("en", "standalone"), ("ja", "スタンドアロン")])
 def test_a_full_row_keeps_its_change_and_its_side_effect(language, word):
     lines = rationale("side-effect", language).splitlines()
@@ -181,14 +178,13 @@ def test_a_full_row_keeps_its_change_and_its_side_effect(language, word):
     assert [part for part in (word, "Data Guard", "AD") if part not in row] == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_refusal_keeps_its_reason_and_source():
     row, *_ = findings(rationale("refused-replica"))
     assert re.search(r"snapshots of Exchange VMs \[1\]\..*earlier state", row["Issue"])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "failure"), [("en", "When a host fails"), ("ja", "ホスト障害時")]
 )
@@ -201,8 +197,7 @@ def test_a_row_names_its_failure_once(language, failure):
     assert (text.count("RTO"), text.count(failure)) == (2, 1)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_we_have_no_opinion_on_a_denied_fact():
     decisions = assessed(HEALTH_CHECK).to_dict()["customer_decisions"]
     networks = next(entry for entry in decisions if entry["id"].startswith("unstated-networks"))
@@ -214,8 +209,7 @@ def test_we_have_no_opinion_on_a_denied_fact():
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_proposal_does_not_contradict_itself():
     text = rationale("freight")
     assert "The figures include" not in text  # the WAN link has no growth
@@ -224,7 +218,6 @@ def test_a_proposal_does_not_contradict_itself():
     assert not re.search(r"and more \(|in use on each|In this design, the guest OS", text)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_target_that_does_not_apply_is_explained():
     assert "DHCP のリース情報は、区分の RPO の対象に含めない。" in rationale("food-maker", "ja")

@@ -16,12 +16,13 @@ from knowledge.estate.assessment.failures.ways import Incident
 from knowledge.text.briefing.risks import remaining_risk_titles
 from knowledge.text.catalogue import LANGUAGES, wording_catalogue
 from tests.support.finished_designs import finished
+from tests.support.long_proofs import thinned
 from tests.support.outputs.design_chapters import comparisons, protection, settings
 from tests.support.outputs.plain_texts import design_status_text
 from tests.support.outputs.rationale import chapter, order, rows
 from tests.support.random_systems import AS_OF, random_advice
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 ARRAY = "host_release: 2022, host_count: 3, shared_storage: {iscsi: yes}"
@@ -107,8 +108,7 @@ def longest(cell):
     return inf if cell.way.stays_down else cell.outage.worst
 
 
-@pytest.mark.long_repeats(keep_every=12)
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", thinned(range(12), 12))
 def test_a_part_that_stops_a_system_for_longer_than_a_host_is_in_summary(seed):
     advice = random_advice(seed, 1 + seed * 5 % 20)
     briefing = briefing_of(advice)
@@ -135,8 +135,7 @@ def test_a_part_that_stops_a_system_for_longer_than_a_host_is_in_summary(seed):
     assert {point.kind for point in points.values()} <= named
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", thinned(range(3), 3))
 def test_screen_and_document_name_the_same_risks(seed):
     advice = random_advice(seed, 3)
     text = report(advice, "en")
@@ -154,7 +153,7 @@ def test_screen_and_document_name_the_same_risks(seed):
     assert not listed
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_an_update_removes_is_told_only_to_the_engineer():
     advice = advised(LAW_OFFICE)
     assert "KB5087539" not in report(advice, "en")

@@ -29,8 +29,7 @@ def since(text):
     return changes_since_signing(recommended(parse(text).design, AS_OF), AS_OF)
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted(path.stem for path in STORED.glob("*-signed-*")))
 def test_an_untouched_file_has_no_edit(name):
     changes = since(stored(name))

@@ -19,8 +19,7 @@ workloads: [{name: A, site: East, product: other}, {name: B, site: West, product
 """
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep_repeats
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("storage", "sites"), [("fc-san", [["East", "West"]]), ("iscsi", [["East"], ["West"]])]
 )

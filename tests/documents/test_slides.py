@@ -51,7 +51,7 @@ def drawn(canvas):
     return slide
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_summary_comes_first_then_each_required_failure_then_the_network():
     title, result, findings, design, table, to_buy, building, host, network = (
         slide.shapes.title.text for slide in slides_of(written("en"))
@@ -66,8 +66,7 @@ def test_summary_comes_first_then_each_required_failure_then_the_network():
     assert "ports per host" in network
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_every_text_of_the_canvas_is_native_text_once(language):
     slides = slides_of(written(language))
@@ -89,7 +88,7 @@ def test_every_text_of_the_canvas_is_native_text_once(language):
             assert run.get("lang").startswith(language)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_notes_master_is_listed_after_the_slide_master():
     opened = Presentation(io.BytesIO(written("en")))
     names = [child.tag.rpartition("}")[2] for child in opened.element]
@@ -98,8 +97,7 @@ def test_the_notes_master_is_listed_after_the_slide_master():
     assert opened.part.related_part(relation) is opened.notes_master.part
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_file_is_the_same_on_any_day():
     assert deck.slide_deck_pptx(two_buildings(), "en") == written("en")
     with zipfile.ZipFile(io.BytesIO(written("en"))) as archive:
@@ -108,7 +106,7 @@ def test_the_file_is_the_same_on_any_day():
     assert Presentation(io.BytesIO(written("en"))).core_properties.created.isoformat()[:10] == AS_OF
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hostile_names_stay_text():
     names = [*HOSTILE_TEXTS, "a_x0041_b", "</a:t><a:fld/>", "\x0b\x00\uffff"]
     canvas = Canvas()
@@ -123,8 +121,7 @@ def test_hostile_names_stay_text():
     assert not [text for text in slide.element.xpath("//a:t/text()") if "_x0041_" in text]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_hostile_site_name_reaches_slides_notes_and_properties():
     name = '<a:t>&"{0}本社'
     content = deck.slide_deck_pptx(two_buildings(name), "ja")
@@ -146,7 +143,7 @@ def test_a_label_is_in_its_shape_and_an_arrow_is_glued():
     assert not slide.element.xpath("//p:cNvSpPr[@txBox]")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_last_slide_counts_what_is_left_out(monkeypatch):
     monkeypatch.setattr(deck, "MAX_SLIDES", 1)
     *shown, last = slides_of(deck.slide_deck_pptx(two_buildings(), "en"))
@@ -154,7 +151,7 @@ def test_a_last_slide_counts_what_is_left_out(monkeypatch):
     assert texts(last)[1].startswith("Further required failures: 1.")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_slide_comes_twice(monkeypatch):
     once, pages = written("en"), list(deck._drawing_pages_for_deck(two_buildings(), "en"))
     monkeypatch.setattr(deck, "_drawing_pages_for_deck", lambda *_: pages + pages)
@@ -165,8 +162,7 @@ def test_a_design_without_sites_has_only_the_title_the_result_and_the_diagram():
     assert len(slides_of(deck.slide_deck_pptx(advise(Design(), AS_OF), "en"))) == 3
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_slides_repeat_the_opening_and_the_purchases_of_the_rationale(language):
     result = assess(load(Path(__file__).parent / "plan_designs" / "exchange-replica.yaml"))
@@ -180,8 +176,7 @@ def test_the_slides_repeat_the_opening_and_the_purchases_of_the_rationale(langua
         assert "".join(line.removeprefix("• ").split())[:25] in rationale
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_of_sites_that_are_built_alike_the_slides_show_one():
     design = parse(f"schema: 1\n{branches(4)}").design  # S1 and S3 have two hosts, S2 has one
     *shown, last = slides_of(deck.slide_deck_pptx(advise(design, AS_OF), "en"))

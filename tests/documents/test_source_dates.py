@@ -23,7 +23,7 @@ def test_a_source_whose_note_admits_a_guess_has_no_date():
     assert [source.id for source in guessed if source.date] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "undated"), [("en", "undated"), ("ja", "日付不明")])
 def test_the_report_calls_it_undated(language, undated):
     lines = report(advise(parse(DESIGN).design, "2026-12-28"), language).splitlines()

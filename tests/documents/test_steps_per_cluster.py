@@ -67,8 +67,7 @@ def places_of(task, advice):
     return {entry.cluster.label for entry in entries if task in {own.id for own in entry.tasks}}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("storage", "left"), [("iscsi", 7001 - 1000 - 1), ("vhd-set", 7001)])
 def test_guest_luns_leave_the_array_before_the_csvs_but_files_do_not(storage, left):
     site = built(with_fci(storage))
@@ -82,7 +81,7 @@ def test_an_unknown_size_is_entered_in_the_sheet():
     assert built(with_fci(disk=""), {"guest-size": "4000"})["CapacityGB"] == 3000
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_names_and_addresses_reach_the_values():
     entries = {
         ("guest-name", "DB", "instance"): "SQL1",
@@ -111,8 +110,7 @@ def test_only_a_cluster_that_replicates_gets_a_broker():
         assert places_of(task, with_dag()) == {"A-1"}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_setting_for_all_vms_names_its_exceptions():
     assert "Leave out the VMs of EX" in build_steps(with_dag("general: 3"))
     assert "Leave out the VMs" not in build_steps(with_dag())

@@ -35,8 +35,7 @@ def counted(advice: Advice, language: str) -> str:
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_each_question_says_where_it_stands_and_what_hangs_on_it() -> None:
     text = """
 schema: 1
@@ -59,7 +58,7 @@ workloads: [{name: W, site: S, product: print-server}]
     assert [one.partition(".")[0] for one in told.strip().splitlines()[2:5]] == ["1", "2", "3"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_no_answer_would_change_is_named_with_its_reason() -> None:
     """Two workgroup hosts can be no cluster; they have no quorum to keep when cut off."""
     advice = advise(designed("two-workgroup-hosts-2022"), AS_OF)
@@ -100,8 +99,7 @@ def test_a_design_without_sites_and_workloads_has_nothing_to_choose() -> None:
     assert "環境" in told
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("example", ["guest-cluster-wish-2008r2", "fci-on-vhd-set-2019"])
 def test_asking_is_no_judgement(example: str, capsys: pytest.CaptureFixture[str]) -> None:
     """Also where a wish cannot be met, which the report ends with 1 for."""

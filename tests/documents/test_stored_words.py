@@ -26,7 +26,7 @@ from tests.support.inputs.hostile_texts import HARMFUL
 from tests.support.jobs.existing_cluster import BACKUP, EXISTING_CLUSTER, MEMORY, PATHS, WITNESS
 from tests.support.outputs.rationale import shown_text
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 DATE = "2027-01-08"
 MARK, MARKUP = "QQ", "*a*<b>|[c](d)`e`{0}&lt;"
@@ -93,7 +93,7 @@ OUTPUTS = {
 
 
 @pytest.mark.parametrize(
-    "language", [LANGUAGES[0], pytest.param(LANGUAGES[1], marks=pytest.mark.long_sweep)]
+    "language", [LANGUAGES[0], pytest.param(LANGUAGES[1], marks=pytest.mark.release)]
 )
 @pytest.mark.parametrize("output", OUTPUTS)
 def test_stored_words_are_shown_as_they_are_written(output, language):

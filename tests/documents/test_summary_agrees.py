@@ -32,11 +32,12 @@ from knowledge.text.estate.assessment import (
     subject_names_of_rows,
 )
 from knowledge.text.estate.machine_sets import name_for_vms_of_workloads
+from tests.support.long_proofs import thinned
 from tests.support.outputs.failure_table import check_cells, check_table_of_rationale
 from tests.support.outputs.rationale import tables
 from tests.support.random_systems import random_advice
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 DESIGNS = [(0, 6), (1, 20), (2, 16), (3, 1), (4, 4), (5, 7)]
@@ -137,13 +138,12 @@ def check_recoveries(design, found, language):
 
 @pytest.mark.parametrize("form", ["markdown", "word"])
 @pytest.mark.parametrize("language", ["en", "ja"])
-@pytest.mark.parametrize("design", DESIGNS, ids=str)
+@pytest.mark.parametrize("design", thinned(DESIGNS, 3), ids=str)
 class TestAgreement:
-    @pytest.mark.long_sweep
+    @pytest.mark.release
     def test_every_system_is_in_one_row_that_holds_for_it(self, design, language, form):
         check_recoveries(design, rendered(design, language, form)[1], language)
 
-    @pytest.mark.long_repeats(keep_every=2)
     def test_summary_has_every_miss_and_the_plan_cures_the_first(self, design, language, form):
         advice = random_advice(*design)
         briefing, (opening, found) = briefing_of(advice), rendered(design, language, form)

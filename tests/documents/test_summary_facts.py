@@ -33,7 +33,7 @@ def verdict(advice):
     return design_verdict_with_sources(briefing_of(advice).assessment, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_miss_that_a_row_tells_is_not_listed_again():
     advice = advised(["name: Main, host_release: 2022, host_count: 1"], [APP])
     text = report(advice, "en")
@@ -42,7 +42,7 @@ def test_a_miss_that_a_row_tells_is_not_listed_again():
     assert "Other requirements that are missed" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("minutes", "missing"), [(5, ["Billing and Payroll"]), (6, [])])
 def test_a_miss_names_all_whom_it_concerns(minutes, missing):
     answers = f"site: Main, product: other, cluster_aware: no, tolerated: {{outage: {minutes} min}}"
@@ -61,7 +61,7 @@ def test_a_restore_has_its_conditions_in_the_verdict_and_in_its_row():
     assert happens(text, "a host fails")["APP"].way == "Automatic restart"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_controller_whose_peer_takes_over_waits_for_no_operator():
     host, controller = "host_release: 2025, host_count: 1", "product: ad-domain-controller"
     copied = "survive: {site: yes}, wishes: {second_copy: hyper-v-replica}"
@@ -78,14 +78,14 @@ def test_a_controller_whose_peer_takes_over_waits_for_no_operator():
     assert "until an operator" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["other", "sql-server"])
 def test_only_the_licences_of_a_product_in_use_are_reused(product):
     advice = advised([f"{CLUSTER}, standing: yes"], [APP.replace("other", product)])
     assert ("SQL Server licences" in report(advice, "en")) == (product == "sql-server")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_disk_space_of_a_miss_leads_to_the_space_to_confirm():
     text = report(advised([f"{CLUSTER}, standing: yes"], [SIZED]), "en")
     (disk,) = (own.text for own in explanations(text).values() if "disk space" in own.text.lower())
@@ -95,7 +95,7 @@ def test_the_disk_space_of_a_miss_leads_to_the_space_to_confirm():
     assert size in space["Needed"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_internal_storage_of_one_server_is_not_said_of_all():
     branch = "name: Shop, role: main, host_release: 2022, host_count: 1"
     till = SIZED.replace("APP, site: Main", "Till, site: Shop") + ", survive: {host: no}"
@@ -104,7 +104,7 @@ def test_the_internal_storage_of_one_server_is_not_said_of_all():
     assert "TB of internal storage" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_licences_that_a_site_in_operation_is_only_taken_to_own_are_assumptions():
     design = """schema: 1
 sites: [{name: Main, host_release: 2022, standing: yes, host_count: 2, shared_storage: {iscsi: yes},
@@ -119,8 +119,7 @@ workloads: [{name: DB, site: Main, product: sql-server}]
     assert "existing SQL Server licences, together with" not in stated
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_controller_that_is_restored_is_said_to_be_taken_over_first():
     design = """schema: 1
 sites: [{name: Main, host_release: 2025, offsite: {backup: yes, backup_hours: 24}},

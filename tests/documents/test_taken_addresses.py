@@ -79,7 +79,7 @@ def test_a_host_does_not_get_the_address_of_the_storage_system():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_no_address_from_any_cell_that_the_sheet_asks_for_is_proposed(seed):
     book, chance = workbook(), random.Random(seed)
@@ -98,7 +98,7 @@ def test_no_address_from_any_cell_that_the_sheet_asks_for_is_proposed(seed):
     assert (len({*given, *used}), problems) == (3 + 4, ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_typed_duplicate_is_reported_and_not_used():
     book = workbook()
     enter(book, "Management address", "10.0.1.50, VLAN 10, gateway 10.0.1.1")
@@ -110,7 +110,7 @@ def test_a_typed_duplicate_is_reported_and_not_used():
     assert "already taken by Other devices!" in problem
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_device_is_not_guessed_to_be_the_gateway():
     book = workbook()
     enter(book, "Management address", "10.0.1.1")
@@ -119,7 +119,7 @@ def test_a_device_is_not_guessed_to_be_the_gateway():
     assert problems
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_recording_an_address_as_built_does_not_displace_it():
     book = workbook()
     head, *rows = next(rows for rows in book.sheets.values() if "Gateway" in str(rows[1]).title())[

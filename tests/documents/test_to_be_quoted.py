@@ -53,7 +53,7 @@ def test_every_kind_has_a_name_and_a_specification():
     assert keys <= wording_catalogue().keys()
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload", "kinds"),
     [
@@ -88,7 +88,7 @@ def test_only_what_the_design_adds_is_to_be_quoted(site, workload, kinds):
     assert {item.kind for item in items_to_be_quoted(assessed(site, workload).advice)} == kinds
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["exchange", "sharepoint", "oracle-database", "other"])
 @pytest.mark.parametrize(
     ("site", "is_new"),
@@ -103,7 +103,7 @@ def test_an_application_is_either_quoted_or_said_to_be_licensed(site, is_new, pr
     assert "no licences" not in assumed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_release_out_of_support_has_something_to_order():
     result = assessed(EXISTING | {"host_release": 2016}, APP, as_of="2027-02-01")
     (item,) = items_to_be_quoted(result.advice)
@@ -111,8 +111,7 @@ def test_a_release_out_of_support_has_something_to_order():
     assert "othing to order" not in report(result, "en")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_output_has_the_rows_and_no_total_counts_them(language):
     prices = dict.fromkeys(Kind, 100)
@@ -144,7 +143,7 @@ def test_every_output_has_the_rows_and_no_total_counts_them(language):
     assert (quote.errors, quote.notices) == ([], [])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_summary_names_them_and_does_not_call_them_left_out():
     text = report(assessed(NEW, RESTORED), "en")
     assert "To be quoted: backup software, backup server, Windows" in chapter(text, "To buy")
@@ -174,7 +173,7 @@ def test_a_missing_price_is_named_in_place_of_a_ratio(priced, text):
     assert cost_ratio_text(cost, "now", "en") == text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("has_prices", [True, False])
 def test_smaller_drives_without_a_price_get_no_percentage(has_prices):
     site = NEW | {"shared_storage": {"s2d": "yes"}, "host_count": 2}

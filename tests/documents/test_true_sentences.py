@@ -47,7 +47,7 @@ def decided(given, reply):
     return replace(given, own_words=CustomerInput(replies={"missed-00000000": reply}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload", "section", "said"),
     [
@@ -68,7 +68,7 @@ def test_what_costs_money_or_uptime_has_its_line(site, workload, section, said):
     assert said in chapter(report(assess(design(site, workload))), section)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("gb", "is_said"), [(48, True), (96, False)])
 def test_recovery_hosts_lack_a_spare_if_one_cannot_hold_80_gb(gb, is_said):
     recovery = f"- {{name: DR, role: dr, host_release: 2022, {CLUSTER}, host_memory: {gb}}}"
@@ -78,7 +78,7 @@ def test_recovery_hosts_lack_a_spare_if_one_cannot_hold_80_gb(gb, is_said):
     ) == is_said
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_a_plan_adds_is_not_existing():
     site = f"{EXISTING}, machine_backup: checkpoints, wishes: {{witness: nothing}}"
     result = after_plan(design(site, "product: other, restore: {loss: 1 d, outage: 8 h}"))
@@ -100,7 +100,7 @@ def test_a_first_backup_has_no_repository_unless_one_is_specified(today, stated,
     assert site_answers(site).get("existing.backup") == owned
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "was_proposed", "is_ours"),
     [(ACCEPTED, False, True), (DECLINED, True, True), (DECLINED, False, False)],
@@ -113,21 +113,21 @@ def test_only_the_customers_own_choice_is_built_as_requested(answer, was_propose
     assert ("as requested" in text, "despite a drawback" in text) == (not is_ours, is_ours)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_storage_stays_our_proposal_after_two_hosts_are_chosen():
     text = report(assess(taken(released("thirteen-vms"), "small-pool", "two-hosts")))
     (storage,) = (row for row in rows(text, "Setting") if row["Setting"] == "Shared storage")
     assert storage["Why"] == "It needs no storage system."  # and not "as requested"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("site", "is_found"), [(EXISTING, True), (CLUSTER, False)])
 def test_what_an_existing_site_has_is_not_called_a_request(site, is_found):
     text = report(assess(design(site + ", networks: {iscsi-host: {redundancy: lbfo-team}}")))
     assert ("we found NIC teaming" in text, "As requested" in text) == (is_found, not is_found)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", ["iscsi", "fc-san"])
 @pytest.mark.parametrize("controller", ["server", "outside"])
 @pytest.mark.parametrize("switches", [1, 2])
@@ -138,7 +138,7 @@ def test_no_domain_controller_answers_without_the_only_switch(storage, controlle
     assert effect.outage[1] == (inf if switches == 1 else 0)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("replication", ["storage-replica", "array"])
 def test_only_storage_replica_asks_for_log_volumes(replication):
     text = report(assess(design(TWO_BUILDINGS % replication)))
@@ -147,7 +147,7 @@ def test_only_storage_replica_asks_for_log_volumes(replication):
     assert "Ethernet" in chapter(text, "Order list")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("loss", ["0", "1 h"])
 def test_a_controllers_replica_is_not_rated_by_the_times_of_its_partner(loss):
     workload = f"{CONTROLLERS}, tolerated: {{outage: 10 min, loss: {loss}}}"
@@ -159,7 +159,7 @@ def test_a_controllers_replica_is_not_rated_by_the_times_of_its_partner(loss):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_planned_value_at_an_existing_site_is_not_called_what_it_has():
     before = design(EXISTING + ", networks: {iscsi-host: {redundancy: lbfo-team}}")
     (site,) = before.sites
@@ -169,13 +169,13 @@ def test_a_planned_value_at_an_existing_site_is_not_called_what_it_has():
     assert "we found NIC teaming" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_storage_of_two_buildings_has_a_reason_while_its_replication_is_unknown():
     text = report(assess(design(TWO_BUILDINGS % "unknown" + ", standing: yes, host_count: 4")))
     assert "only if their storage is there too" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("mbps", [2, 1000])
 @pytest.mark.parametrize(("loss", "does_dfs_suffice"), [("1 h", False), ("7 d", True)])
 def test_a_slow_link_does_not_hide_that_a_method_lags_too_much(mbps, loss, does_dfs_suffice):
@@ -197,8 +197,7 @@ workloads:
     assert (method_rating(row) is Rating.POSSIBLE) == does_dfs_suffice
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_summary_says_where_each_upgrade_goes():
     text = chapter(report(after_plan(faulty(HEALTH_CHECK))), "To buy")
     assert "for 3 hosts at Depot and 1 host at Colo (to 192 GB each)" in text

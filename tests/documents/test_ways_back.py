@@ -86,7 +86,7 @@ def test_each_pass_is_tested_before_it_becomes_final():
     assert milestones(advised("upgrade")) == "UT" + "UTL" * 3 + "V"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_so_is_the_pass_over_a_recovery_cluster_and_that_of_an_applied_plan():
     cluster = ("host_count: 1,", "host_count: 2, shared_storage: {iscsi: yes},")
     assert milestones(advised("upgrade", cluster)) == "UTL" * 6 + "V"
@@ -104,7 +104,7 @@ def test_rules_and_settings_for_a_reinstalled_host_precede_the_first_host(langua
     assert "Enable-ReplicaServer.ps1 -Site 'Main'" not in before  # its broker keeps the settings
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("edits", [(), (S2D,)])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_pass_can_be_taken_back_but_not_the_level_the_pool_or_the_version(language, edits):
@@ -133,7 +133,7 @@ def test_a_single_site_has_no_surviving_side_and_no_failover(standing):
     assert "Domain controller for failover" not in plan_of(advice)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_bundle_keeps_its_scripts_and_the_tasks_that_are_still_to_do():
     advice = advised("new-recovery-site")
     assert {"Set-Multipath.ps1", "Connect-Iscsi.ps1"} <= build_plan_files(advice, "en").keys()
@@ -141,7 +141,7 @@ def test_the_bundle_keeps_its_scripts_and_the_tasks_that_are_still_to_do():
         assert [step for step in steps_with(advice, words) if "Works" in step.split("\n")[0]]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_added_host_gets_its_cables_and_scripts_and_a_single_port_a_second():
     for words in ("Cable the hosts", "Set-HostNetworks.ps1", "Connect-Iscsi.ps1"):
         (step,) = steps_with(advised("fourth-host"), words)

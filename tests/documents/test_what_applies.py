@@ -38,8 +38,7 @@ def one_site(site=f"host_release: 2022, {CLUSTER}", workload="product: other"):
     return advised(f"{{schema: 1, sites: {sites}, workloads: {workloads}}}")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("language", "end"), [("en", "9 January 2029"), ("ja", "2029 年 1 月 9 日")]
 )
@@ -63,15 +62,14 @@ def test_the_upgrade_path_follows_release_and_platform(site, path):
     assert (lifecycle.path and (lifecycle.path.method, lifecycle.path.releases)) == path
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "is_limited"), [(2025, True), (2019, False)])
 def test_failing_back_between_releases_names_the_configuration_version(release, is_limited):
     (row,) = settings(in_one(advised(ESTATE % release), "en"), "failback")
     assert ("configuration version" in row["Why"]) is is_limited
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_only_a_design_with_replicas_gets_the_monthly_test():
     (row,) = settings(in_one(advised(ESTATE % 2025), "en"), "test")
     assert "once a month" in row["Value"]
@@ -85,7 +83,7 @@ def test_two_controllers_are_told_as_redundant_servers():
     assert labels["Ledger"] == "Host cluster"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mode", "need"), [("unicast", "VLAN"), ("multicast", "ARP"), ("igmp-multicast", "snooping")]
 )
@@ -97,8 +95,7 @@ def test_guest_nlb_gets_its_mode_and_what_that_needs(mode, need):
     assert ("spoofing" in text) is (mode == "unicast")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "in_question"),
     [
@@ -115,7 +112,7 @@ def test_guest_storage_is_listed_only_where_a_guest_cluster_is_in_question(workl
     assert phrase("why_design.combining", "en") in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_licence_of_an_absent_product_is_named(language):
     advice = one_site(f"standing: yes, host_release: 2022, {CLUSTER}")

@@ -28,8 +28,7 @@ def system(name, answers, *, site="Main", vms=1, gb=150):
 
 
 # At 20 Mbps, 40,000 GB take 199 days, and 2,000 GB take 10.
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("gb", "is_told"), [(40000, True), (2000, False)])
 def test_summary_tells_a_first_copy_of_more_than_two_weeks(gb, is_told):
     files = system("Files", f"{SOON}, second_copy: {{changed_gb: 30}}", gb=gb)
@@ -47,8 +46,7 @@ workloads: [{{{system("Apps", SOON, vms=4)}}}]
     assert "Azure へ複製する" in summary_chapter(result, "ja")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("rto", "is_told"), [("7 d", True), ("8 h", False)])
 def test_summary_tells_when_a_restore_would_cost_clearly_less(rto, is_told):
     slow = f"tolerated: {{outage: 30 min}}, disaster: {{loss: 1 d, outage: {rto}}}, {BACKED_UP}"
@@ -57,8 +55,7 @@ def test_summary_tells_when_a_restore_would_cost_clearly_less(rto, is_told):
     assert ("Restoring Archive from an off-site backup" in text) is is_told
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_replicated_vhd_set_is_said_to_need_wmi():
     files = f"""name: Files, site: Main, product: file-server, deployment: clustered, {SIZE},
         disk_gb: 500, guest_storage: {{vhd-set: yes}}, {SOON},
@@ -69,7 +66,7 @@ def test_a_replicated_vhd_set_is_said_to_need_wmi():
     assert "WMI" not in report(result_of(two_sites(system("Apps", SOON))))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_single_point_names_the_vms_that_a_host_failure_stops_too():
     # One host has no room for all six VMs, so only the controllers outlast a host failure.
     result = result_of(f"""
@@ -87,8 +84,7 @@ def effects_of_off_site_options(result):
     return {entry["id"]: entry["effect"] for entry in decision_on(result, "site-loss")["choices"]}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_off_site_decision_names_its_place_and_only_what_the_copy_holds():
     lab = system("Lab", "environment: test, survive: {site: no, corruption: no}")
     effects = effects_of_off_site_options(
@@ -98,8 +94,7 @@ def test_the_off_site_decision_names_its_place_and_only_what_the_copy_holds():
     assert not any("Lab" in text for text in effects.values())
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(("shop_vms", "holder"), [(1, "Main"), (12, "Second")])
 def test_the_copy_does_not_go_to_a_tiny_branch(shop_vms, holder):
     apps = system("Apps", f"survive: {{site: no}}, {BACKED_UP}", vms=50, gb=400)
@@ -111,8 +106,7 @@ def test_the_copy_does_not_go_to_a_tiny_branch(shop_vms, holder):
     assert is_at_third_place is (holder == "Main")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("percent", "expected"),
     [(30, "with today's data and no growth"), (50, "which includes the planned growth")],

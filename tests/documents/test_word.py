@@ -67,8 +67,7 @@ def template() -> bytes:
     return changed.getvalue()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_word_document_says_what_the_report_says(language):
     content = document(language)
@@ -91,8 +90,7 @@ def test_a_word_document_says_what_the_report_says(language):
     assert len(set(opened(content).element.xpath(".//a:blip/@r:embed"))) == 6
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_entry_of_the_contents_leads_to_a_heading():
     body = opened(document()).element.body
     places = {
@@ -112,8 +110,7 @@ def test_every_entry_of_the_contents_leads_to_a_heading():
     assert {place: places.get(place) for place in entries} == entries
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_template_keeps_its_cover_and_gets_the_styles_that_it_lacks():
     made = opened(document(template=template()))
     assert made.paragraphs[0].text == COVER
@@ -134,8 +131,7 @@ def test_names_stay_text():
     assert cells[1:] == [visible_single_line(one) for one in HOSTILE_TEXTS]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_command_line_takes_a_template_for_word_alone(tmp_path, capsys):
     design = str(ROOT / "examples" / "two-workgroup-hosts-2022.yaml")
     good, bad, made = (tmp_path / one for one in ("a.dotx", "b.dotx", "c.docx"))
@@ -154,8 +150,7 @@ def test_the_command_line_takes_a_template_for_word_alone(tmp_path, capsys):
         assert said in capsys.readouterr().err
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_picture_is_in_the_summary_with_its_full_alternative_text(language):
     made = opened(document(language))
@@ -177,8 +172,7 @@ def saved(made):
     return target.getvalue()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_landscape_template_stays_landscape():
     made = docx.Document()
     page = made.sections[0]
@@ -209,7 +203,7 @@ def test_a_long_title_is_shortened_and_broken_xml_is_no_template():
         WordDocument("", "2026-12-20", broken.getvalue())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_there_are_a_cover_page_numbers_and_table_styles():
     made = opened(document())
     body, settings = made.element.body, made.settings.element

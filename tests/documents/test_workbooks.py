@@ -42,8 +42,7 @@ def edited(content: bytes, before: str, after: str) -> bytes:
     return target.getvalue()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_hearing_sheet_gives_the_design_that_it_was_made_of():
     batches = [HOSTILE_TEXTS[start : start + 9] for start in range(0, len(HOSTILE_TEXTS) - 1, 9)]
     designs = [random_design(seed) for seed in range(25)]
@@ -112,7 +111,7 @@ def test_other_workbooks_are_inventories():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_parameter_sheet_says_what_is_decided_and_marks_what_is_not():
     for language in LANGUAGES:
         content = parameter_sheet_xlsx(advised(REFERENCE), language)
@@ -147,7 +146,7 @@ def test_names_are_no_formulas_and_no_links():
     assert {visible_single_line(one) for one in FORMULAS} <= said
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_answers_of_the_hearing_sheet_are_chosen_from_lists():
     content = questionnaire_workbook("en", designed(REFERENCE))
     with zipfile.ZipFile(io.BytesIO(content)) as archive:

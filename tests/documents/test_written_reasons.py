@@ -54,14 +54,14 @@ def test_a_setting_has_its_source_and_the_appendix_says_why_its_rival_lost():
     assert "only one failure" in rival["Why not"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_lone_host_gets_no_decision_about_a_broker():
     advice = advised(SITE % "host_release: 2025, host_count: 1" + WORKLOAD)
     assert settings(report(advice, "en"), "replica_broker") == []
     assert "Broker" not in appendices(advice, "en")["options"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
     advice = advised(
         SITE % "host_release: 2025, host_count: 2, host_memory: 64, shared_storage: {iscsi: yes}"
@@ -86,7 +86,7 @@ def test_the_end_of_support_of_a_guest_cites_the_lifecycle_of_its_release():
     assert re.search(rf"^\W*{number}\W.*lifecycle/products/windows-server-2003", text, re.MULTILINE)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_on_two_releases_cites_both():
     line = "  - {name: W%s, site: S, product: other, guest_system: %s}\n"
     site = SITE % "host_release: 2022, host_count: 2, shared_storage: {iscsi: yes}"

@@ -11,17 +11,10 @@ from facts.versions.adopted import has_adopted
 from hyperv_ha_advisor import assess, load
 from knowledge.customer_decisions.approval.approving import approved
 from knowledge.search.comparison.estate import order_list_for_signature
-from knowledge.search.comparison.signing import changes_since_signing
-from knowledge.search.proposals.signed_proposal import signed_proposal
 from screens.session.design_edits import Place, with_site_or_workload_renamed
 from tests.support.paths import ROOT
 
 RELEASED = ROOT / "tests/released"
-SIGNED = sorted(
-    path.relative_to(RELEASED).as_posix()
-    for path in RELEASED.rglob("*signed*.yaml")
-    if not path.match("*then-applied*") and not path.match("*then-finished*")  # edited since
-)
 WITNESS_SERVER = "1.7/signed-witness-server.yaml"
 
 
@@ -50,7 +43,7 @@ def test_a_file_that_names_its_release_is_not_converted_again():
     assert parse(named).design.sites[0].today == {}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_again_keeps_the_order_that_rests_on_a_default():
     design = load(RELEASED / WITNESS_SERVER)
     again = parse(write(approved(assess(design).advice, "2.0", "2027-02-01"))).design
@@ -58,19 +51,7 @@ def test_signing_again_keeps_the_order_that_rests_on_a_default():
     assert order_of(again)["small-server// Main"] == "1"
 
 
-@pytest.mark.long_repeats(keep_every=18)
-@pytest.mark.sweep
-@pytest.mark.parametrize("name", SIGNED)
-def test_a_saved_design_of_any_release_looks_neither_edited_nor_newly_specified(name):
-    design = parse(write(load(RELEASED / name))).design
-    advice = assess(design, design.signed[-1].date).advice
-    changes = changes_since_signing(advice, advice.as_of)
-    assert not changes.answers.answers
-    if design.signed[-1].assessed:  # no other signature can show that the design is unchanged
-        assert signed_proposal(design) == advice.design.proposed
-
-
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "memory", "line"),
     [

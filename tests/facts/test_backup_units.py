@@ -18,7 +18,7 @@ def from_workbook(question, text):
     return parse_answer_text(question, to_design_file_spelling(question, text))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("read", [parse_answer_text, from_workbook])
 @pytest.mark.parametrize(
     ("text", "days"),

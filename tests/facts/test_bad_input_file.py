@@ -38,8 +38,7 @@ def lines_of(told: str, file: str) -> list[str]:
     return lines
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("case", BAD_INPUT, ids=lambda case: case.name)
 def test_it_is_told_with_its_place(case: BadInput) -> None:
     loaded = parse(case.content)
@@ -58,8 +57,7 @@ def test_it_is_told_with_its_place(case: BadInput) -> None:
         assert all(case.nearest in problem_text(told, language) for language in LANGUAGES)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_every_command_gives_2_and_a_line_for_each_problem(
     case: BadInput, tmp_path: Path, capsys: pytest.CaptureFixture[str]
@@ -87,8 +85,7 @@ def test_every_command_gives_2_and_a_line_for_each_problem(
     assert all(re.search("[Ee]xpected .*found|is empty", line) for line in english)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "command"),
     [("alias bomb", "check"), ("neither UTF-8 nor Shift JIS", "report"), ("near: key", "check")],
@@ -150,8 +147,7 @@ def test_a_device_that_never_ends_is_not_read_to_its_end() -> None:
     assert [one.code for one in load(Path("/dev/zero")).problems] == ["too-large"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_output_that_cannot_be_written_is_told_in_one_line(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -166,7 +162,7 @@ def test_an_output_that_cannot_be_written_is_told_in_one_line(
 # --- names of files
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "shown"),
     [
@@ -195,7 +191,7 @@ def test_names_of_files_do_no_harm(
     assert capsys.readouterr().err.startswith(f"{tmp_path / shown}:1:1: The file is empty")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="names of files are bytes on Linux only")
 def test_a_name_that_is_no_text_is_told_all_the_same(tmp_path: Path) -> None:
     file = os.fsencode(tmp_path) + b"/\xff.yaml"
@@ -261,7 +257,7 @@ def test_what_is_left_out_is_counted() -> None:
     assert (last.code, last.found) == ("more-problems", "50")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_many_sites_are_not_named_again_with_each_problem() -> None:
     sites = "".join(
         f"  - {{name: {at:090}, host_release: 2022, host_count: 2}}\n" for at in range(50)

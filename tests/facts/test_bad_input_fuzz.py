@@ -19,7 +19,7 @@ from tests.support.inputs.bad_input import BAD_INPUT
 from tests.support.inputs.hostile_texts import HARMFUL, HOSTILE_TEXTS, REFUSED_TEXTS
 from tests.support.long_proofs import FULL
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 EXAMPLES = sorted((Path(__file__).parents[2] / "examples").glob("*.yaml"))
@@ -88,7 +88,7 @@ def test_any_well_formed_yaml(content: object, flow: bool) -> None:
     comes_out_well(yaml.safe_dump(content, allow_unicode=True, default_flow_style=flow))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @small_budget
 @given(st.integers(0, 3000), st.sampled_from(["[", "{a: ", "- ", "? ", "{? ", "[[", "a:\n "]))
 def test_any_nesting(depth: int, opening: str) -> None:
@@ -178,7 +178,7 @@ def test_files_with_damaged_bytes(content: bytes, flips: list[tuple[int, int]], 
     comes_out_well(bytes(found[: max(1, cut % (2 * len(found) + 2))]))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @small_budget
 @given(
     st.sampled_from([text for text in TEXTS if len(text) < 10_000]),
@@ -214,11 +214,10 @@ LINES = [
 STARTS = ["", "[", "{", "a: ", "schema: 1\nsites:\n"]
 
 
-@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize(
     ("start", "line"),
     [
-        pytest.param(start, line, marks=() if (turn + place) % 10 == 0 else pytest.mark.slow)
+        pytest.param(start, line, marks=() if (turn + place) % 29 == 0 else pytest.mark.release)
         for turn, line in enumerate(LINES)
         for place, start in enumerate(STARTS)
     ],

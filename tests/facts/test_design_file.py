@@ -147,8 +147,7 @@ def designs(draw: st.DrawFn) -> Design:
     return add_tiers_named_but_undefined(design)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @settings(max_examples=500 if FULL else 35, deadline=None, suppress_health_check=list(HealthCheck))
 @given(designs())
 def test_written_and_read_back_it_is_the_same_design(design: Design) -> None:
@@ -169,7 +168,7 @@ def test_written_and_read_back_it_is_the_same_design(design: Design) -> None:
     assert writer.write(design) == text
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("name", AWKWARD_NAMES)
 def test_awkward_names_survive(name: str) -> None:
     site = Entity(name, {"host_release": "2022", "host_count": 2})
@@ -178,7 +177,7 @@ def test_awkward_names_survive(name: str) -> None:
     assert parse(write(design)).design == design
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(20))
 def test_random_designs_survive(seed: int) -> None:
     design = random_design(seed)
@@ -218,8 +217,7 @@ def test_the_small_design_is_a_good_one() -> None:
     assert parse(small().replace("\n", "\r\n")).design == parse(small()).design
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_file_is_written_the_same_with_and_without_libyaml(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -262,7 +260,7 @@ def test_a_fault_in_the_table_of_machines_is_told_with_its_line() -> None:
     assert (problem.code, problem.line) == ("machines-heading", 11)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_machines_of_an_estate_fit_and_no_more() -> None:
     many = tuple(Machine(f"TYO-APPLICATION-{number:05}", 4, 16, 100) for number in range(20_001))
     site = Entity("A", {"host_release": "2022", "host_count": 16})

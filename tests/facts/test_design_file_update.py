@@ -126,7 +126,7 @@ def with_comments(text, rng):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(25))
 def test_any_design_goes_into_any_file_and_no_comment_is_lost(seed):
     rng = Random(seed)
@@ -139,7 +139,7 @@ def test_any_design_goes_into_any_file_and_no_comment_is_lost(seed):
     assert sorted(re.findall(r"# c\d+\.", result)) == sorted(re.findall(r"# c\d+\.", text))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("step", [1, -1])
 def test_a_file_that_the_advisor_wrote_stays_as_the_advisor_would_write_it(step):
     stems = ("open", "half-decided", "finished")[::step]

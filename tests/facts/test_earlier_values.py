@@ -91,7 +91,7 @@ def test_an_interval_of_zero_opens_with_its_signature_and_a_notice():
     assert (saved.design, saved.notices) == (loaded.design, ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_months_mean_what_was_signed_also_after_renaming_and_saving():
     for months in (12, *random.Random(1).sample(range(13, 121), 5)):
         today = months // 12 * 365 + months % 12 * 30

@@ -55,16 +55,14 @@ def test_no_cache_holds_a_cell_after_an_inventory_is_read_and_made_a_design():
     assert caches_holding(SECRET) == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_cache_holds_a_cell_after_the_import_command(tmp_path):
     (tmp_path / "vms.csv").write_bytes(LIST)
     assert main(["import", str(tmp_path / "vms.csv"), "--lang", "en"]) == 0
     assert caches_holding(SECRET) == []
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("screen", ["machines", "overview", "hand-over"])
 def test_no_cache_holds_a_name_or_text_after_a_page_is_shown(screen):
     texts = (each.id for each in questions("design") if each.kind == "text")

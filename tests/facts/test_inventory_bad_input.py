@@ -106,8 +106,7 @@ def test_too_many_vms_are_refused_before_their_figures_are_read(
     assert ("inventory-too-many" in [one.code for one in problems]) is is_refused
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_limits_are_told_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
     many = "VM,CPU,Memory (GB)\n" + "".join(f"M{one},2,8\n" for one in range(MAX_MACHINES + 1))
     assert [one.code for one in read([("a", many.encode())]).problems] == ["inventory-too-many"]

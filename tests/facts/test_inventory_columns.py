@@ -323,8 +323,7 @@ def random_list(chance):
     return text.getvalue(), (len(sizes), sums[0], sums[1], sum(sums[2:]))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_sum_is_right_or_its_doubt_is_named():
     chance, right = random.Random(41), 0
     for _ in range(400):

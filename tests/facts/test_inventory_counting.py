@@ -87,7 +87,7 @@ def test_a_merged_machine_has_all_purposes_and_the_highest_importance():
     assert (vm.importance, vm.for_test) == ("High", False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(30))
 def test_repeating_or_reordering_changes_no_total(seed):
     rng = random.Random(seed)

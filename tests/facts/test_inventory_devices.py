@@ -148,8 +148,7 @@ def test_a_rule_is_read_by_its_kind(kinds, names, apart, together):
     assert (vm.apart, vm.together) == (apart, together)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_anti_affinity_rules_reach_the_rationale_and_the_build_plan():
     inventory = listed(
         RULES,
@@ -169,8 +168,7 @@ def test_anti_affinity_rules_reach_the_rationale_and_the_build_plan():
     assert "north, south and west: servers on different hosts" in report(advice, "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("processors", "status"), [(64, "met"), (96, "at-risk")])
 def test_vms_that_boot_with_bios_are_named_and_held_to_generation_1(processors, status):
     rows = [

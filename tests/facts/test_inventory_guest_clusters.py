@@ -29,7 +29,7 @@ def proposals(shared_disks, system=WINDOWS):
     return propose(read([(file, "\n".join(rows).encode()) for file, rows in tabs]))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "kind"), [("orders02", "cluster"), ("sql02", "fci")])
 def test_a_pair_gets_shared_storage_and_a_witness(first, kind):
     found = proposals({first: "q", "orders03": "q", "orders04": "", "payroll": ""})

@@ -74,7 +74,7 @@ def test_headings_and_cells_of_one_machine(text):
     assert (totals(inventory), inventory.problems) == ((1, 4, 16, 100), ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_ledger_in_any_order_of_columns():
     chance = random.Random(3)
     rows = [line.split(",") for line in LEDGER.splitlines()]
@@ -116,7 +116,7 @@ def test_a_machine_merged_over_a_row_for_each_disk():
     assert totals(read([("a.xlsx", content)])) == (1, 4, 16, 100)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_formatted_empty_rows_and_wide_sheets_are_read():
     rows = [HEAD.strip().split(","), ["A", 4, 16, 100]]
     content = sheet(rows, lambda tab: (tab.set_row(200_000, 30), tab.write(0, 2500, "x")))

@@ -117,7 +117,7 @@ def test_leaving_out_what_is_off_says_that_nothing_is():
     assert "no effect" not in run(BOOT_DISKS.replace("2,running", "2,stopped"), with_off=False)[1]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "heading",
     [
@@ -136,8 +136,7 @@ def test_boot_disks_alone_are_in_doubt_until_confirmed(heading):
     assert "no effect" not in summary
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_missing_data_disks_reach_summary():
     text = report(recommended(run(BOOT_DISKS)[0], "2026-12-29"), "en")
     assert "data disks may be missing" in text.partition("\n## 2")[0]
@@ -164,7 +163,7 @@ def test_a_table_with_a_machine_in_each_column_needs_no_corner(text):
     assert read_text(text).machines[1].name in ("DBサーバー", "DB01")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "heading", ["Customer", "Tenant name", "vApp", "RESOURCE GROUP", "顧客名", "テナント"]
 )
@@ -186,7 +185,7 @@ def test_rows_that_differ_only_in_an_address_are_in_doubt(heading):
     assert [vm.doubts for workload in design.workloads for vm in workload.machines] == [()] * 4
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_owners_count_and_applications_do_not(seed):
     chance = random.Random(seed)

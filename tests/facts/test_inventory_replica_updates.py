@@ -238,7 +238,7 @@ def test_domain_controllers_with_a_partner_at_the_other_site_are_not_called_unre
     assert replication(design)["DC01"] == ("none", "none", "none")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_promises_no_failover_to_a_lost_replica():
     def files(sql, *replicas):
         hosts = {

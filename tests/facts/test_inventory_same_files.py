@@ -140,7 +140,7 @@ def test_the_same_files_change_nothing(make_files, seed):
     check_estate(make_files, seed)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("make_files", [hyper_v_files, rvtools_files, plain_files])
 def test_the_same_files_change_nothing_in_many_estates(make_files):
     for seed in range(2, 12):

@@ -57,7 +57,7 @@ def test_every_row_of_a_random_sheet_is_imported_or_reported(seed, language, for
     check_every_row_is_accounted_for(seed, language, form)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("start", "language", "form"),
     [(100, "en", "csv"), (200, "en", "xlsx"), (300, "ja", "csv"), (400, "ja", "xlsx")],

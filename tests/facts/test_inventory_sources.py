@@ -209,7 +209,7 @@ def test_an_unknown_table_asks_for_its_columns() -> None:
     assert [one.memory_gb for one in found.machines] == [64, 64]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_ten_thousand_machines_with_all_columns_fit_in_memory() -> None:
     """By the memory of this process, as a file of RVTools has them."""
     content = wide_inventory(10_000)

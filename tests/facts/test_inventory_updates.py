@@ -11,6 +11,7 @@ from facts.design import Entity
 from facts.design_file import parse, write
 from facts.inventory.updating import update_design_from_inventory
 from tests.support.inputs.exports import SERVER, imported, rvtools_export, with_site_answers
+from tests.support.long_proofs import thinned
 
 FOUR, FIVE = [("Prod", 32, 383.881)] * 4, [("Prod", 32, 383.881)] * 5
 APPS = {f"APP0{number}": SERVER for number in range(1, 7)}
@@ -53,9 +54,8 @@ def estate(design):
     )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(20), 2))
 def test_an_update_equals_a_fresh_import(seed):
     source = random.Random(seed)
     first, *later = (random_export(source, hyper_v=seed % 3 == 2) for _ in range(3))

@@ -151,8 +151,7 @@ def test_hosts_with_windows_server_are_those_of_the_site(source: str) -> None:
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_thousands_of_machines_keep_their_releases_in_few_workloads() -> None:
     chance = random.Random(7)
     table = io.StringIO()

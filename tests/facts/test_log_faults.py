@@ -186,7 +186,7 @@ def test_a_site_that_was_renamed_in_an_editor_is_told_until_the_log_follows():
         ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "stem", ["office.finished", "replica.half-decided", "new-sites.half-decided"]
 )
@@ -203,7 +203,7 @@ def test_what_is_deleted_in_the_app_gives_no_warning(stem):
         assert (loaded.design.own_words, loaded.notices) == (design.own_words, ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_and_the_next_choice_follow_the_cautious_reading():
     data = yaml.safe_load(OFFICE.read_bytes())
     declined = next(row for row in data["log"] if row.get("outcome") == "declined")
@@ -219,7 +219,7 @@ def test_the_rationale_and_the_next_choice_follow_the_cautious_reading():
     assert declined in log_in(write(choose(design, row.id, row.decision.current)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["1.7/two-layers.changed.yaml", "1.10/interval.denied.yaml"])
 def test_a_log_that_is_worked_out_for_an_old_file_gives_no_warning(name):
     """Our advice has changed since, so what is agreed today may have been declined then."""

@@ -117,7 +117,7 @@ def test_the_draft_keeps_both_values():
     assert intact_draft(design_as_draft_text(DESIGN)) == DESIGN
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_questionnaire_keeps_both_values(language):
     result = read_questionnaire("h.xlsx", questionnaire_workbook(language, DESIGN), language)
@@ -174,7 +174,7 @@ def test_dropping_a_plan_brings_back_todays_value():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_signature_holds_the_plans_and_a_finished_one_is_a_difference():
     design = signed(recommended(DESIGN, AS_OF), "1.0", AS_OF)
     assert line_of(design_stored_in_signature(design.signed[0])) == (50, 120)

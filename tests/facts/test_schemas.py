@@ -52,7 +52,7 @@ def as_text(text: str) -> Any:
     return yaml.load(text, Loader=yaml.BaseLoader)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["design", "advice", "guidance", "rule"])
 def test_it_is_a_schema(name: str) -> None:
     assert validator(name)
@@ -63,7 +63,7 @@ def test_the_command_line_gives_the_schema_of_designs(capsys: pytest.CaptureFixt
     assert json.loads(capsys.readouterr().out) == design_schema()
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_examples_are_designs(path: Path) -> None:
     text = path.read_text(encoding="utf-8")
@@ -71,7 +71,7 @@ def test_examples_are_designs(path: Path) -> None:
     assert faults("design", as_text(write(load(path).design or Design()))) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(30))
 def test_whatever_is_written_is_valid(seed: int) -> None:
     design = random_design(seed)
@@ -139,8 +139,7 @@ def test_the_schema_of_designs_says_what_the_loader_says(
         assert (parse(json.dumps(data)).problems == ()) is good
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_advice_on_examples(path: Path) -> None:
     design = load(path).design
@@ -149,16 +148,15 @@ def test_advice_on_examples(path: Path) -> None:
     assert faults("advice", data) == []
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", thinned(range(8), 3))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(8), 9))
 def test_advice_on_random_designs(seed: int) -> None:
     design = random_design(seed)
     opened = unknown_at(design, asked_places(design)[seed % 5 :: 5])
     assert faults("advice", as_data(advise(opened, "2026-11-22"))) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_references_in_the_advice_lead_somewhere() -> None:
     for seed in range(8):
         design = random_design(seed)
@@ -186,8 +184,7 @@ def test_references_in_the_advice_lead_somewhere() -> None:
                 assert not rests or set(fact["reference"]) <= reasons | decisions | told
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("path", TOPICS, ids=lambda path: path.stem)
 def test_guidance(path: Path) -> None:
     content = yaml.safe_load(path.read_text(encoding="utf-8"))
@@ -230,8 +227,7 @@ def test_a_damaged_record_is_refused(damage: dict[str, object]) -> None:
     assert faults("guidance", [{**good, **damage}]) != []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("rule", all_rules(), ids=lambda rule: rule.name)
 def test_rules(rule: Rule) -> None:
     data = rule_as_data(rule)

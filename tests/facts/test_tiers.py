@@ -77,7 +77,7 @@ def test_naming_another_tier_brings_its_objectives():
     assert tiers.tier_objective_answers(after.workloads[0]) == {"tolerated.outage": 14400}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_tiers_survive_the_questionnaire(language):
     assert (

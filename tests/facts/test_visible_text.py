@@ -71,7 +71,7 @@ def test_nothing_harmful_is_left(text: str) -> None:
     ).endswith("…")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_single_character_is_left_harmful() -> None:
     assert not HARMFUL.search(spell_out_invisible_characters("a".join(map(chr, range(0x10000)))))
 
@@ -92,7 +92,7 @@ def test_every_ignorable_code_point_is_spelt_out(first: int, last: int) -> None:
         assert spell_out_invisible_characters(f"a{chr(point)}b") == f"a[U+{point:04X}]b"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @given(st.text(max_size=60))
 def test_a_name_is_the_same_in_any_spacing(text: str) -> None:
     assert same_name(f" {text}\u3000") == same_name(text)
@@ -105,7 +105,7 @@ def test_what_is_hidden_makes_a_difference_that_can_be_seen() -> None:
     assert same_name("SQL") != same_name("SQL\u200b")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_short_way_leaves_alone_what_the_long_way_leaves_alone() -> None:
     for point in range(0x20, 0x10000):
         character = chr(point)
@@ -120,7 +120,7 @@ def test_an_excerpt_is_cut_only_beyond_its_limit() -> None:
     assert excerpt_for_message("a" * 61) == "a" * 59 + "…"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_passes_as_plain_would_also_pass_the_full_check() -> None:
     plain = [chr(point) for point in range(0x10000) if _PLAIN.fullmatch(chr(point))]
     # the accented letter forces the full check

@@ -28,7 +28,7 @@ def saved_by_pyyaml(text):
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", FOLDERS, ids=lambda folder: folder.name)
 def test_every_stored_design_is_the_same_after_pyyaml_has_saved_it(folder):
     for path in folder.rglob("*.yaml"):

@@ -15,7 +15,7 @@ from tests.support.designs.written_designs import (
     summary_chapter,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 MIXED_PROCESSORS = """
 sites:
@@ -100,7 +100,6 @@ def denied(condition):
     return after_choice(CASES[condition][0], f"unstated-{condition}", "deny")
 
 
-@pytest.mark.long_repeats(keep_every=6)
 @pytest.mark.parametrize("condition", CASES)
 def test_what_is_off_or_absent_gets_one_fix_that_meets_the_requirements(condition):
     _, question, value = CASES[condition]
@@ -125,7 +124,6 @@ def test_maintenance_is_not_met_while_compatibility_mode_is_off():
     assert "プロセッサ互換モードを有効にする" in summary_chapter(result, "ja")
 
 
-@pytest.mark.long_sweep
 def test_declining_the_fix_leaves_the_design_not_met():
     design = denied("compatibility-mode")
     declined = result_of(choose(design, decision_on(result_of(design), "missed")["id"], "accept"))

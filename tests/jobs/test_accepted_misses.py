@@ -99,8 +99,7 @@ def state_of(design, key):
     return "reopened"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_miss_stays_accepted_when_the_fault_that_hid_it_is_fixed():
     design, key = accepting(parse(OLD_RELEASE).design, 1)
     assert state_of(design, key) == "accepted"
@@ -115,8 +114,7 @@ def test_a_miss_stays_accepted_when_the_fault_that_hid_it_is_fixed():
     assert reopened(choose(fixed, key, "cure")).status == "met"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_hidden_miss_keeps_its_fix_when_the_fault_that_hides_it_is_accepted_too():
     design, hidden = accepting(parse(OLD_RELEASE).design, 1)
     design, first = accepting(design, 0)
@@ -125,8 +123,7 @@ def test_a_hidden_miss_keeps_its_fix_when_the_fault_that_hides_it_is_accepted_to
     assert [point.question for point in fix.changed_answers] == ["host_release"]
 
 
-@pytest.mark.sweep
-@pytest.mark.long_sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "old", "new", "expected"),
     [
@@ -158,8 +155,7 @@ def test_an_edit_reopens_only_what_it_makes_worse(text, old, new, expected):
     assert REMARK in [row.reply.remark for row in listed_decisions(again)]
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("names", "expected"), [("a", "accepted"), ("ac", "reopened")])
 def test_a_listed_vm_may_leave_but_not_be_replaced(names, expected):
     def listing(letters):
@@ -171,8 +167,7 @@ def test_a_listed_vm_may_leave_but_not_be_replaced(names, expected):
     assert state_of(edited(design, listing(names)), key) == expected
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_partner_that_another_fix_adds_is_no_further_vm():
     """The last steps make a guest cluster of ERP DB, whose copy the slow link delays."""
     design = faulty("factory")
@@ -181,7 +176,7 @@ def test_a_partner_that_another_fix_adds_is_no_further_vm():
     assert state_of(design_with_plan(assess(design).advice), key) == "accepted"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_accepting_a_reopened_miss_again_renews_the_plan_of_the_page():
     design, key = accepting(parse(SHORT).design, 0)
     worse = edited(design, SHORT.replace("memory: 60", "memory: 62"))
@@ -190,7 +185,7 @@ def test_accepting_a_reopened_miss_again_renews_the_plan_of_the_page():
     assert not plan_of(advice_with_own_words(advice, choose(worse, key, "accept").own_words))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_another_cause_for_the_same_requirement_is_not_accepted():
     roomy = OLD_RELEASE.replace("installed_memory: 32", "installed_memory: 128")
     design, key = accepting(parse(roomy).design, 0)
@@ -198,8 +193,7 @@ def test_another_cause_for_the_same_requirement_is_not_accepted():
     assert state_of(edited(design, other), key) == "reopened"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refusal_stays_accepted_until_a_further_system_is_refused():
     mail = (
         "- {name: %s, site: Works, product: exchange, processors: 4, memory: 16, disk_gb: 200,"
@@ -213,8 +207,7 @@ def test_a_refusal_stays_accepted_until_a_further_system_is_refused():
     assert state_of(edited(design, text + mail % "Archive"), key) == "reopened"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entity", "old"), [("site", "Colo"), ("site", "Depot"), ("workload", "Files")]
 )
@@ -227,7 +220,7 @@ def test_accepted_misses_follow_a_new_name(entity, old):
     assert [state_of(renamed, key) for key in (memory, link)] == ["accepted", "accepted"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_miss_that_is_accepted_in_place_of_its_fix_holds_too():
     design = parse(SHORT).design
     key = plan_of(assess(design).advice).steps[0].id
@@ -245,7 +238,7 @@ def test_a_remark_follows_an_open_miss_and_accepts_nothing():
     assert (first.reply.remark, first.is_made, first.is_reopened) == (REMARK, False, False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_reply_is_saved_whole_and_a_wrong_figure_is_reported():
     design, _ = accepting(parse(SHORT).design, 0)
     text = write(design)
@@ -254,8 +247,7 @@ def test_a_reply_is_saved_whole_and_a_wrong_figure_is_reported():
     assert [one.code for one in parse(text.replace("vms: 3", "vms: some")).problems] == ["word"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_reply_of_1_9_accepts_only_its_own_rows(monkeypatch):
     monkeypatch.undo()
     text = (ROOT / "tests/released/1.9/depot.accepted.yaml").read_text(encoding="utf-8")

@@ -15,7 +15,7 @@ from tests.support.jobs.meeting import saved_and_opened
 from tests.support.jobs.plans import HEALTH_CHECK, faulty
 from tests.support.jobs.renaming import renamed_on_page
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 HEAD = "schema: 2\nas_of: 2027-01-10\n"
 WEB_AND_FILES = """
 sites: [{name: Main, host_release: 2025, local_controller: outside}]

@@ -1,6 +1,5 @@
 """A decision is a choice between designs, and its reply holds while the design agrees with it."""
 
-import random
 from dataclasses import replace
 from pathlib import Path
 
@@ -11,7 +10,6 @@ from facts.design_file import parse, write
 from hyperv_ha_advisor import assess, choose, load, report
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.change_preview import preview_change
-from knowledge.customer_decisions.asking.named_choices import choices_of
 from knowledge.customer_decisions.choosing import choices_as_proposed
 from knowledge.customer_decisions.log.replies import open_decisions
 from knowledge.estate.assessment.answered_conditions import SETTLED_BY_ORDERING, condition_topic
@@ -21,19 +19,16 @@ from knowledge.fixes.problems import problems_of, problems_raised
 from knowledge.plan.planning import plan_of
 from knowledge.search.changes import changes_at_site, design_with_changes
 from knowledge.search.comparison.signing import signed
-from knowledge.search.declared_changes import is_stated
 from knowledge.search.proposals.variants import adopted
 from knowledge.tables.choices import fixes_by_finding, trades_by_topic
 from knowledge.tables.warnings import warning_entries_by_finding
 from knowledge.text.briefing.change_preview import preview_lines_by_section_title
 from knowledge.text.catalogue import wording_catalogue
-from knowledge.text.plan.minutes import design_with_choice
 from tests.support.designs.choice_designs import HOSTS, TWO_SITES, given
 from tests.support.jobs.choosing import about, ordered, taken
 from tests.support.jobs.plans import after_plan
 from tests.support.jobs.renaming import renamed_on_page
-from tests.support.jobs.starts import design_with_random_answers, stored_design
-from tests.support.jobs.step_checks import assert_choice_acts, assert_survives_saving, fresh_advice
+from tests.support.jobs.starts import stored_design
 from tests.support.outputs.rationale import chapter, explanations, findings
 
 FOLDER = Path(__file__).parent
@@ -50,8 +45,7 @@ def made(design):
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_two_hosts_are_ordered_and_the_reply_outlives_its_cause():
     design = parse(TWO_SITES).design
     explained = explanations(report(assess(design))).values()
@@ -76,7 +70,7 @@ def test_two_hosts_are_ordered_and_the_reply_outlives_its_cause():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_reply_that_the_design_contradicts_is_open_again():
     design = parse(TWO_SITES).design
     edited = replace(design, own_words=taken(design, HOSTS, "two-hosts").own_words)
@@ -86,8 +80,7 @@ def test_a_reply_that_the_design_contradicts_is_open_again():
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_risk_that_is_kept_stands_as_accepted_and_nothing_else_changes():
     design = parse(TWO_SITES).design
     kept = taken(design, HOSTS, "one-host")
@@ -99,8 +92,7 @@ def test_a_risk_that_is_kept_stands_as_accepted_and_nothing_else_changes():
     assert f"accepted under No. {row['No.']}" in chapter(text, "Risks that remain")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_doing_without_the_backup_copy_is_one_decision_that_can_be_reversed():
     design = parse(TWO_SITES).design
     assert "Files would be lost for good" in str(explanations(report(assess(design))))
@@ -112,8 +104,7 @@ def test_doing_without_the_backup_copy_is_one_decision_that_can_be_reversed():
     assert len(made(again)) == 1
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_limit_just_under_a_restart_is_a_trade():
     text = TWO_SITES.replace("product: other", "product: web-server").replace("15 min", "5 min")
     design = adopted(assess(parse(text).design).advice.design)
@@ -125,7 +116,7 @@ def test_a_limit_just_under_a_restart_is_a_trade():
     assert assess(relaxed).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_wrong_ids_are_answered_with_the_valid_ones():
     design = parse(TWO_SITES).design
     with pytest.raises(ValueError, match=HOSTS):
@@ -134,8 +125,7 @@ def test_wrong_ids_are_answered_with_the_valid_ones():
         taken(design, HOSTS, "three")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_unstated_round_trip_is_a_condition_that_each_answer_settles():
     declined = given("campus-round-trip")
     design = replace(declined, own_words=replace(declined.own_words, replies={}))
@@ -152,8 +142,7 @@ def test_an_unstated_round_trip_is_a_condition_that_each_answer_settles():
     assert "Storage replication between" in str(preview_lines_by_section_title(preview, "en"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_witness_that_was_declined_carries_no_verdict():
     result = assess(given("declined-condition"))
     assert (result.status, result.exit_status) == ("not-met", 1)
@@ -165,8 +154,7 @@ def test_a_witness_that_was_declined_carries_no_verdict():
     assert "第 3 の拠点は用意できない。" in report(result, "ja")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denial_holds_for_a_system_that_is_added_later():
     denied = taken(stored_design("accepted-then-rename"), "unstated-controller-at-site", "deny")
     added = replace(denied.workloads[0], name="Second DB")
@@ -177,8 +165,7 @@ def test_a_denial_holds_for_a_system_that_is_added_later():
     assert "No longer applies" in row["Decision"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_answers_of_1_6_hold_reopen_or_lapse():
     design = stored_design("accepted-then-rename")
     assert about(design, HOSTS).is_made
@@ -190,8 +177,7 @@ def test_answers_of_1_6_hold_reopen_or_lapse():
     assert lapsed["Decision"] == "Agreed. This question is no longer asked."
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", ["way-out-to-an-ended-release", "way-out-fails"])
 def test_each_way_out_leads_to_a_design_that_is_met(stem):
     design = given(stem)
@@ -224,7 +210,7 @@ def test_a_single_path_to_the_storage_is_one_decision_that_offers_mpio():
     assert answers["networks.iscsi-host.redundancy"] == "mpio"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_lists_what_is_open_and_then_signs(tmp_path, capsys):
     path = tmp_path / "design.yaml"
     path.write_text(TWO_SITES, encoding="utf-8")
@@ -233,7 +219,7 @@ def test_signing_lists_what_is_open_and_then_signs(tmp_path, capsys):
     assert load(path).signed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_topic_and_choice_has_its_words():
     words = wording_catalogue()
     for topic, entry in trades_by_topic().items():
@@ -244,52 +230,3 @@ def test_every_topic_and_choice_has_its_words():
         other = ".add" if topic in map(condition_topic, SETTLED_BY_ORDERING) else ".deny"
         assert {f"trades.{topic}{part}" for part in ("", ".fact", other)} <= words.keys()
     assert fixes_by_finding().keys() <= warning_entries_by_finding().keys()
-
-
-@pytest.mark.long_sweep
-@pytest.mark.parametrize(
-    "source",
-    [
-        *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (2, 3, 4, 5, 7, 8, 31)),
-        *(
-            pytest.param(seed, marks=pytest.mark.slow)
-            for seed in (0, 1, 6, *range(9, 31), *range(32, 40))
-        ),
-        *(
-            pytest.param(path, marks=pytest.mark.slow, id=path.stem)
-            for path in sorted([*REFUSALS.glob("*.yaml"), *FOLDER.glob("ordinary/*.yaml")])
-        ),
-    ],
-)
-def test_choices_act_and_the_recommended_ones_come_to_an_end(source):
-    is_seed = isinstance(source, int)
-    design = design_with_random_answers(random.Random(source), 6) if is_seed else load(source)
-    advice = fresh_advice(design)
-    is_new = not any(own.existing for own in briefing_of(advice).blueprint.clusters.values())
-    for numbered in (own.asked_for() for own in open_decisions(advice)):
-        choices = choices_of(advice, numbered.decision)
-        assert [choice.is_current for choice in choices].count(True) == 1
-        topic = numbered.decision.topic
-        assert len(choices) <= {"unstated-controller-at-site": 4, "move-method": 6}.get(topic, 3)
-        if is_new and briefing_of(advice).overall_status == "met" and not choices[0].is_current:
-            # We advise against nothing that we have proposed, only against a stated answer.
-            points = (*choices[0].asks, *(point for point, _ in choices[0].changes))
-            stated = [is_stated(advice, point) for point in points]
-            # Where replicas protect production, an off-site backup is advised but not ordered.
-            is_beside_replicas = choices[0].id == "copy-backup" and any(
-                own.copy for own in briefing_of(advice).blueprint.workloads.values()
-            )
-            # We propose neither a repository nor a migration tool unasked.
-            assert any(stated) or is_beside_replicas or topic in ("no-repository", "move-method")
-        for choice in (own for own in choices if not own.keeps_design and not own.asks):
-            assert_choice_acts(advice, numbered, choice)
-    for _ in range(len(open_decisions(advice)) + 10):  # a choice may raise further decisions
-        if not (undecided := open_decisions(advice)):
-            break
-        first = undecided[0].asked_for()
-        choices = choices_of(advice, first.decision)
-        choice = next(own for own in choices if own.is_current) if choices[0].asks else choices[0]
-        design = design_with_choice(advice, first, choice)
-        advice = fresh_advice(design, advice)
-    assert not open_decisions(advice)
-    assert_survives_saving(design)

@@ -79,7 +79,7 @@ def test_a_planned_decimal_is_compared_as_a_number():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_workbook_keeps_the_decimal():
     read = read_questionnaire("q.xlsx", questionnaire_workbook("en", design_with(2.5, 0.5)), "en")
     assert read.problems == ()
@@ -87,7 +87,7 @@ def test_the_workbook_keeps_the_decimal():
     assert read.design.workloads[0].answers[GB.id] == 0.5
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_decimal_is_calculated_with_and_printed():
     by_percent, by_gb = assess(design_with(2.5)), assess(design_with(10, 100))  # 2.5 % of 4000 GB
     needs = [
@@ -103,7 +103,7 @@ def test_the_decimal_is_calculated_with_and_printed():
     assert "| 2.5 |" in in_one(assess(design_with(10, 2.5)).advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_decimal_can_be_typed():
     at = opened("en", design_with(3), "locations", answers=False)
     field = key("en", PERCENT.id, "site", "A", "main")

@@ -28,8 +28,6 @@ from tests.support.jobs.existing_cluster import (
 )
 from tests.support.jobs.meeting import Meeting
 
-sweep = pytest.mark.sweep
-
 
 @pytest.fixture
 def meeting():
@@ -55,7 +53,7 @@ def edit(meeting, old, new):
     meeting.continue_with(parse(text.replace(old, new, 1)).design)
 
 
-@sweep
+@pytest.mark.slow
 def test_more_hosts_leave_the_memory_row_as_it_was_read(meeting):
     read = {language: cells(meeting, MEMORY, language)[:2] for language in ("en", "ja")}
     meeting.choose(MEMORY, "cure-2")
@@ -69,8 +67,7 @@ def test_more_hosts_leave_the_memory_row_as_it_was_read(meeting):
     assert on_witness == [WITNESS], "four hosts should still have a witness, under the same number"
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_an_agreed_backup_and_controller_are_work_that_can_be_done_and_undone(meeting):
     meeting.choose(BACKUP, "copy-backup", "From April")
     text = rationale(meeting)
@@ -93,8 +90,7 @@ def test_an_agreed_backup_and_controller_are_work_that_can_be_done_and_undone(me
     assert meeting.advice.design.own_words.replies == agreed.own_words.replies
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_saying_that_the_backup_is_copied_finishes_its_row(meeting):
     meeting.choose(BACKUP, "copy-backup")
     edit(meeting, "offsite: {", "offsite: {backup: yes, ")
@@ -102,8 +98,7 @@ def test_saying_that_the_backup_is_copied_finishes_its_row(meeting):
     assert not ordered(meeting)
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_installed_values_change_the_progress_and_never_the_words(meeting):
     meeting.choose(MEMORY, "cure")
     edit(meeting, "host_installed_memory: 96", "host_installed_memory: 256")
@@ -115,8 +110,7 @@ def test_installed_values_change_the_progress_and_never_the_words(meeting):
     )
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_change_of_mind_keeps_the_number_and_drops_the_remark(meeting):
     start = meeting.advice.design
     meeting.choose(MEMORY, "cure-2", "Budget approved")
@@ -128,8 +122,7 @@ def test_a_change_of_mind_keeps_the_number_and_drops_the_remark(meeting):
     assert meeting.advice.design.sites == start.sites
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_larger_size_supersedes_the_agreed_one(meeting):
     meeting.choose(MEMORY, "cure")
     edit(meeting, "memory: 48", "memory: 120")
@@ -138,8 +131,7 @@ def test_a_larger_size_supersedes_the_agreed_one(meeting):
     assert cells(meeting, MEMORY)[2] == "Agreed. Superseded by No. 8."
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_risk_that_outgrows_its_decision_gets_a_new_number(meeting):
     meeting.choose(MEMORY, "accept", "No budget")
     meeting.decided[MEMORY].declined_answers.clear()
@@ -151,16 +143,14 @@ def test_a_risk_that_outgrows_its_decision_gets_a_new_number(meeting):
     assert "needs 146 GB" in cells(meeting, 8)[0]  # 130 GB, and 16 GB more for SQL Server
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_an_entered_figure_leaves_its_row_as_answered(meeting):
     meeting.choose(ADAPTERS, "assume")
     edit(meeting, "host_cores: 16", "host_cores: 16\n  volume_gb: 4000")
     assert cells(meeting, DISK_SPACE)[2] == "Answered"
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_row_that_went_away_undecided_takes_one_line(meeting):
     meeting.choose(ADAPTERS, "assume")
     edit(meeting, "host_installed_memory: 96", "host_installed_memory: 256")
@@ -169,8 +159,7 @@ def test_a_row_that_went_away_undecided_takes_one_line(meeting):
     assert not re.search(rf"^\| {MEMORY} \|.* When a host", text, re.MULTILINE)
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_closed_rows_show_their_outcome_purchase_and_remark(meeting):
     assert row_cost(meeting.advice, meeting.numbered(WITNESS), "en").text == "nothing to buy"
     meeting.choose(CONTROLLER, "small-server", "In the rack")
@@ -184,8 +173,7 @@ def test_closed_rows_show_their_outcome_purchase_and_remark(meeting):
     assert "server" in row_cost(meeting.advice, meeting.numbered(CONTROLLER), "en").text
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_an_open_row_quotes_today_and_not_the_agreed_vm():
     one_controller = EXISTING_CLUSTER.replace("instances: 2, memory: 4", "instances: 1, memory: 4")
     meeting = Meeting(parse(one_controller).design)
@@ -194,8 +182,7 @@ def test_an_open_row_quotes_today_and_not_the_agreed_vm():
     assert "needs 126 GB" in cells(meeting, MEMORY)[0]  # 130 GB without the second controller
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_review_before_signing_names_a_purchase_that_nothing_needs(meeting):
     meeting.choose(MEMORY, "cure")
     edit(meeting, "host_cores: 16", "host_cores: 16\n  volume_gb: 4000")
@@ -205,8 +192,7 @@ def test_the_review_before_signing_names_a_purchase_that_nothing_needs(meeting):
     assert [row.number for row in needless_fixes(meeting.advice)] == [MEMORY]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_stored_words_are_text_in_the_rationale(meeting):
     meeting.choose(MEMORY, "cure")
     hostile = "<script>x</script> | [a](http://b) {0}"
@@ -217,7 +203,7 @@ def test_stored_words_are_text_in_the_rationale(meeting):
     assert "http" in document.partition("## 2")[0], "the text itself is printed"
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "code"),
     [
@@ -252,7 +238,7 @@ def test_renaming_changes_the_name_in_the_words_of_both_languages(logged_text):
     assert back == (log[-1],)
 
 
-@sweep
+@pytest.mark.slow
 def test_a_system_with_the_name_of_a_product_is_renamed_in_a_note(logged_text):
     entry = parse(logged_text).design.own_words.log[-1]
     entry = replace(entry, about=entry.about._replace(workloads=("Ledger",)))

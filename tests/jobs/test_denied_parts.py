@@ -50,8 +50,7 @@ def uses_third_place(design):
     return any(THIRD_PLACE in (part.place, part.to) for part in parts)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "topic", "kind"),
     [
@@ -69,7 +68,7 @@ def test_a_denied_way_of_replication_is_not_built(design, topic, kind):
     assert_survives_saving(denied)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("site", ["A", "B"])
 def test_a_denial_at_either_end_leaves_no_recovery_that_counts_on_the_arrays(site):
     design = two_sites("array-replication")
@@ -88,14 +87,14 @@ def test_a_denial_at_either_end_leaves_no_recovery_that_counts_on_the_arrays(sit
     assert "not-met" in statuses[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_a_second_array_none_is_ordered_and_the_design_is_not_met():
     denied = taken(two_buildings(), "second-array", "deny")
     assert [ordered(own, "storage-system", "A") for own in (two_buildings(), denied)] == [1, 0]
     assert assess(denied).status == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_running_estate_is_not_credited_with_another_copy_in_place_of_the_denied_one():
     running = "standing: yes, host_count: 2, host_memory: 256, host_cores: 16, volume_gb: 4000"
     denied = taken(two_sites("array-replication", more=running), "mirror", "deny")
@@ -105,8 +104,7 @@ def test_a_running_estate_is_not_credited_with_another_copy_in_place_of_the_deni
         assert "replication" in {condition.kind for condition in answers.conditions}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", [two_buildings(), given("declined-condition")])
 def test_without_a_third_location_the_cure_is_a_cloud_witness(design):
     denied = taken(design, "third-place", "deny")
@@ -119,7 +117,7 @@ def test_without_a_third_location_the_cure_is_a_cloud_witness(design):
     assert "file share at a third location" not in report(assess(cured))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denied_part_that_is_put_back_stays_denied_and_carries_no_verdict():
     design = two_sites("array-replication")
     put_back = replace(design, own_words=taken(design, "mirror", "deny").own_words)
@@ -129,7 +127,7 @@ def test_a_denied_part_that_is_put_back_stays_denied_and_carries_no_verdict():
     assert_survives_saving(put_back)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denied_product_goes_with_the_interval_that_implies_it():
     design = two_sites("vendor-replication")
     copied = [own.name for own in design.workloads if "wishes.second_copy" in own.answers]
@@ -139,7 +137,7 @@ def test_a_denied_product_goes_with_the_interval_that_implies_it():
     assert about(denied, "vendor-copy").is_made
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denied_part_that_no_answer_asked_for_is_decided_and_can_be_taken_back():
     """Only the arrays can copy data on LUNs of the guests, so the rules choose them unasked."""
     on_luns = "guest_storage: {{LUN: yes}}, second_copy: {{data: LUN}}"

@@ -46,8 +46,7 @@ def test_existing_hosts_that_share_a_san_are_a_cluster(site, workload, is_cluste
     assert cluster.clustered == is_cluster
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("network", "is_single_point"),
     [
@@ -61,7 +60,7 @@ def test_two_switches_are_no_single_point_of_failure(network, is_single_point):
     assert ("The switch is a single point of failure" in report(advice, "en")) == is_single_point
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_host_with_one_port_is_cut_off_by_one_of_two_switches():
     advice = advice_for(
         f"standing: yes, {ONE_HOST}, adapters: 1, switches: 2", "product: file-server"
@@ -77,7 +76,7 @@ def test_a_new_single_host_is_cabled_to_the_specified_switches(network, switches
     assert switches_ordered(advice) == switches
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hosts_that_were_signed_as_standalone_stay_so():
     advice = assess(load(ROOT / "tests/released/1.11/sql-hosts.signed.yaml")).advice
     (cluster,) = assessment_of(advice).blueprint.clusters.values()

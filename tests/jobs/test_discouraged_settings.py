@@ -10,7 +10,7 @@ from knowledge.customer_decisions.log.replies import listed_decisions
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.text.plan.row_text import agreed_work_in_words
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 EXISTING = "standing: yes, host_installed_memory: 128, volume_gb: 2000"
 NEW, FAST = "host_memory: 128", "adapters_speed: from-10"

@@ -11,6 +11,7 @@ from documents.handover.files import make_handover_file
 from hyperv_ha_advisor import assess, report
 from tests.support.jobs import equivalent_inputs as situations
 from tests.support.jobs.equivalent_inputs import TODAY, Storage, from_file
+from tests.support.long_proofs import thinned_product
 
 HOST_KEYS = ("hosts", "release", "cores_per_host", "installed_memory_gb_per_host", "storage")
 
@@ -133,10 +134,8 @@ TRUTHS = {
 }
 
 
-@pytest.mark.sweep_repeats
-@pytest.mark.long_repeats(keep_every=9)
-@pytest.mark.parametrize("array", ["kept", "new"])
-@pytest.mark.parametrize("situation", TRUTHS)
+@pytest.mark.slow
+@pytest.mark.parametrize(("situation", "array"), thinned_product(TRUTHS, ["kept", "new"], every=7))
 def test_every_way_of_stating_a_situation_gives_the_same_true_result(situation, array):
     ways = getattr(situations, situation)(Storage(is_kept=array == "kept"))
     outcomes = {way: Outcome(make()) for way, make in ways.items()}
@@ -162,8 +161,7 @@ def test_the_scripts_expect_no_nic_team_that_the_upgrade_removes(target, is_team
     assert teams == {"Management team", *(["Guests team"] if is_teamed_by_lbfo else [])}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_target_release_orders_nothing_and_hides_no_end_of_support():
     site = (
         "standing: yes, host_release: 2012R2, upgrade_to: 2025, host_count: 4, host_cores: 16,"
@@ -175,8 +173,7 @@ def test_a_target_release_orders_nothing_and_hides_no_end_of_support():
     assert not outcome.order
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_host_beyond_the_reused_ones_is_ordered():
     hosts = situations.EQUAL % situations.REUSED
     outcome = Outcome(from_file(situations.NEW, "host_count: 4", hosts, situations.ISCSI)())

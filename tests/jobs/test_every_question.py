@@ -40,7 +40,7 @@ def enter_a_price(file):
     file.write_bytes(book.save())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("answers", answers_covering_all_questions())
 def test_answers_pass_through_every_screen_and_verb(answers, tmp_path, capsys):
     design, language = design_with(answers), "ja" if len(answers) % 2 else "en"
@@ -78,7 +78,7 @@ def unranked(monkeypatch):
     monkeypatch.setattr("documents.explanations.still_open.BUDGET", 0)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.usefixtures("unranked")
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda one: f"{one.entity}-{one.id}")
 def test_the_open_questions_are_listed_beside_any_single_answer(question):
@@ -86,7 +86,7 @@ def test_the_open_questions_are_listed_beside_any_single_answer(question):
     assert "DR" in open_questions_report(advice, "en")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "value", "implied"),
     [
@@ -103,8 +103,7 @@ def test_an_implied_answer_names_its_source_and_is_not_asked_for(source, value, 
     assert implied not in [point.question for point in points if point.names == ("Main",)]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.usefixtures("unranked")
 @pytest.mark.parametrize("stem", ["ask-stops", "cluster-plan", "follow-up-error"])
 def test_the_follow_up_questions_appear(stem):
@@ -124,7 +123,7 @@ def test_a_recovery_site_is_sized_beside_running_hosts_of_unstated_number():
     assert fresh_advice(design_with(answers)).design.proposed["site:DR"]["host_count"] >= 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_number_stays_in_its_field_in_the_other_language_until_it_is_discarded():
     english, japanese = (key(code, "host_count", "site", "Plant", "main") for code in ("en", "ja"))
     with shown_page("en", stored_design("follow-up-error"), "fixed") as page:

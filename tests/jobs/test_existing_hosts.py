@@ -39,7 +39,6 @@ SMALLEST = "host_installed_memory: 256, host_cores: 16"
 THREE = f"{RUNNING}, {ISCSI}, host_count: 3, {SMALLEST}"
 FOUR = f"{RUNNING}, {ISCSI}, host_count: 4, {SMALLEST}"
 REUSING = "host_release: 2025, shared_storage: {fc-san: yes}"
-sweep = pytest.mark.sweep
 
 
 def text_of(site, vms=1, gb=32, more="", others=""):
@@ -187,8 +186,7 @@ def test_the_hand_over_knows_which_host_is_larger():
     assert [number for vm, number in numbers.items() if not vm.is_replica] == [2]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_only_the_smaller_hosts_are_upgraded_and_no_document_calls_the_hosts_equal():
     advice = proposed(f"{THREE}, larger_hosts: {{count: 1, memory: 512}}", 17)
     (row,) = (row for row in findings(report(advice, "en")) if "memory" in row["Issue"])
@@ -212,7 +210,7 @@ def test_only_the_smaller_hosts_are_upgraded_and_no_document_calls_the_hosts_equ
     assert all("512" in text for text in texts.values() if "384 GB" in text and "16 cores" in text)
 
 
-@sweep
+@pytest.mark.slow
 def test_the_rationale_says_how_unequal_hosts_were_taken():
     equal, counted = (
         report(proposed(site), "en") for site in (THREE, f"{THREE}, larger_hosts: {{count: 1}}")
@@ -259,7 +257,7 @@ def reusing(hosts, gb, more=""):
     return f"{REUSING}, vsphere: {{{old}}}"
 
 
-@sweep
+@pytest.mark.slow
 def test_reused_hosts_have_their_real_memory_and_a_shortage_is_ordered():
     advice = proposed(reusing(3, 256), 14, 40)
     assessment = assessment_of(advice)
@@ -270,7 +268,7 @@ def test_reused_hosts_have_their_real_memory_and_a_shortage_is_ordered():
     assert (after.status, upgrade.count, upgrade.change.today) == ("met", 3, 256)
 
 
-@sweep
+@pytest.mark.slow
 def test_reused_hosts_that_are_not_needed_are_free_and_unlicensed():
     advice = proposed(f"{reusing(8, 512)}, old_hosts: {{cores: 192}}", 30, 16)
     (cluster,) = assessment_of(advice).blueprint.clusters.values()
@@ -292,14 +290,14 @@ def test_reused_hosts_have_their_real_size_unless_another_is_specified(answers, 
     assert (cluster.host.cores, cluster.host.memory_gb) == size
 
 
-@sweep
+@pytest.mark.slow
 def test_the_size_of_unequal_reused_hosts_is_a_condition_and_denying_it_orders_hosts():
     advice = proposed(reusing(3, 256, ", alike: no"), 14, 40)
     assert (assessment_of(advice).status, conditions(advice)) == ("met", ["servers"])
     assert ordered(assessment_of(after_choice(advice, "unstated-servers", "deny")), Kind.SERVER)
 
 
-@sweep
+@pytest.mark.slow
 def test_a_signed_order_for_reused_hosts_stays_and_is_reassessed():
     advice = assess(load(RELEASED / "reused-hosts.signed.yaml")).advice
     changes = changes_since_signing(advice, TODAY)
@@ -308,8 +306,7 @@ def test_a_signed_order_for_reused_hosts_stays_and_is_reassessed():
     assert not changes.answers
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", ["", ", shared_storage: {iscsi: unknown, fc-san: unknown}"])
 def test_a_running_cluster_is_sold_no_array_also_when_it_is_signed(storage):
     site = f"standing: yes, host_release: 2022, host_count: 3, {SMALLEST}, volume_gb: 9000{storage}"
@@ -323,7 +320,7 @@ def test_a_running_cluster_is_sold_no_array_also_when_it_is_signed(storage):
     assert not changes_since_signing(reopened, TODAY)
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["existing: {storage: no}", "shared_storage: {iscsi: propose}"])
 def test_storage_that_is_asked_for_is_ordered(answer):
     advice = proposed(f"standing: yes, host_release: 2022, host_count: 3, {SMALLEST}, {answer}", 6)
@@ -331,7 +328,7 @@ def test_storage_that_is_asked_for_is_ordered(answer):
     assert kinds & {Kind.STORAGE_SYSTEM, Kind.DRIVE, Kind.HOST_CAPACITY}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", [", shared_storage: {fc-san: yes}", ""])
 def test_a_disk_witness_stays_where_no_vm_needs_a_restart(storage):
     farm = f"""
@@ -347,7 +344,7 @@ workloads:
     assert "refused" not in {row.reason for row in assessment.rows}
 
 
-@sweep
+@pytest.mark.slow
 def test_fibre_channel_paths_are_not_printed_as_found():
     site = f"{RUNNING}, shared_storage: {{fc-san: yes}}, host_count: 3, {SMALLEST}"
     text = report(proposed(site), "en")
@@ -356,7 +353,7 @@ def test_fibre_channel_paths_are_not_printed_as_found():
     assert "free space of single volumes" in limits
 
 
-@sweep
+@pytest.mark.slow
 def test_the_network_of_a_second_kind_of_storage_stays():
     advice = proposed(THREE.replace("{iscsi: yes}", "{iscsi: yes, fc-san: yes}"))
     text = report(advice, "en")
@@ -365,7 +362,7 @@ def test_the_network_of_a_second_kind_of_storage_stays():
     assert "judged as if they were on FC-SAN" in chapter(text, "Not checked")
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["2022", "2025"])
 @pytest.mark.parametrize("maintenance", ["yes", "no"])
 def test_mixed_generations_name_compatibility_mode(release, maintenance):
@@ -380,8 +377,7 @@ def test_the_collector_knows_both_spellings_of_fibre_channel():
     assert {"6", "Fibre Channel", "FibreChannel"} == {*re.findall(r"'([^']+)' = 'fc-san'", script)}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("hosts", "borrows"), [(3, True), (6, False)])
 def test_summary_names_the_hosts_that_the_move_has_to_borrow(hosts, borrows):
     # 12 VMs of 32 GB take two hosts and a spare on vSphere; only further hosts can be freed

@@ -21,7 +21,7 @@ from tests.support.jobs.plans import HEALTH_CHECK, after_plan, faulty
 from tests.support.jobs.signing import signed_and_reopened
 from tests.support.jobs.step_checks import assert_same_plan
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 EXISTING = "standing: yes, host_cores: 32, host_installed_memory: 256"
 ON_ARRAY = f"{EXISTING}, shared_storage: {{fc-san: yes}}"
@@ -49,7 +49,6 @@ def test_tenths_of_a_terabyte_print_as_they_are_typed():
     assert "from 1.2 TB to" in row.change
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("answers", "note"),
     [
@@ -64,8 +63,6 @@ def test_a_recovery_that_the_specified_design_lacks_is_marked_until_it_is_mended
     assert "The results for Orders" not in report(after_plan(design), "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
 def test_a_copy_that_an_existing_site_lacks_has_no_fallback():
     answers = "sql_edition: standard, wishes: {second_copy: nothing}"
     design = design_of(STANDALONE, f"product: sql-server, tolerated: {{outage: 2 h}}, {answers}")
@@ -110,7 +107,6 @@ def test_hosts_that_a_signed_plan_enlarges_get_the_ports_that_the_draft_told(sit
     assert_same_plan(draft, assess(signed_and_reopened(draft)).advice, "signing")
 
 
-@pytest.mark.long_sweep
 def test_making_the_change_is_no_condition_of_its_own_result():
     advice = assess(faulty(HEALTH_CHECK, ("standing: yes, ", ""), ("adapters: 4, ", ""))).advice
     texts = decisions_in_words(advice, "en")

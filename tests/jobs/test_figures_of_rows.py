@@ -44,7 +44,7 @@ MORE_SYSTEMS = """\
    tolerated: {rto: 30 min}}"""
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_system_is_told_with_the_retention_that_it_needs():
     advice = assess(parse(TWO_RETENTIONS).design).advice
     (row,) = (row for row in finding_rows(advice, "en") if "Drawings" in row.problem)
@@ -54,8 +54,7 @@ def test_each_system_is_told_with_the_retention_that_it_needs():
     assert "90 d" in row_head(advice, row.numbered, "en").miss
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_memory_is_quoted_as_of_today_and_bought_for_the_load_that_remains():
     design = parse(WAREHOUSE % ("host_installed_memory: 128", MORE_SYSTEMS)).design
     advice = assess(design).advice
@@ -69,8 +68,7 @@ def test_memory_is_quoted_as_of_today_and_bought_for_the_load_that_remains():
     assert "from 128 to 384 GB" in row.change
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_review_names_a_kept_option_whose_vms_a_later_fix_has_made_needless():
     meeting = Meeting(parse(WAREHOUSE % ("host_cores: 24", "")).design)
     meeting.choose(1, "concede")

@@ -18,7 +18,7 @@ from knowledge.customer_decisions.log.as_found import needless_fixes
 from knowledge.customer_decisions.summary.findings import findings_of
 from knowledge.text.plan.minutes import design_with_plan
 from knowledge.text.plan.rows import finding_rows
-from tests.support.jobs.findings import assert_findings_stay, findings_told, ids_by_number
+from tests.support.jobs.findings import findings_told, ids_by_number
 from tests.support.jobs.plans import HEALTH_CHECK, after_plan, edited, faulty, reopened
 from tests.support.jobs.signing import signed_and_reopened
 from tests.support.outputs import rationale
@@ -61,27 +61,7 @@ def opening(result):
     return next(line for line in summary_chapter(result).splitlines() if line.startswith("**"))
 
 
-@pytest.mark.sweep
-@pytest.mark.long_sweep
-@pytest.mark.parametrize(
-    "stem",
-    [
-        *(HEALTH_CHECK, "clinic", "near-sites", "files-without-loss", "slow-link-to-osaka"),
-        *(
-            pytest.param(stem, marks=pytest.mark.slow)
-            for stem in ("factory", "office", "retailer", "no-second-site", "database-without-loss")
-        ),
-    ],
-)
-def test_the_rows_stay_after_apply_all(stem):
-    draft = assess(faulty(stem)).advice
-    applied = reopened(design_with_plan(draft))
-    assert findings_told(draft)
-    assert_findings_stay(draft, applied.advice)
-
-
-@pytest.mark.sweep
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(3))
 def test_the_rows_keep_their_numbers_in_whatever_order_they_are_taken(seed):
     result = assess(faulty(HEALTH_CHECK))
@@ -93,7 +73,7 @@ def test_the_rows_keep_their_numbers_in_whatever_order_they_are_taken(seed):
         assert [*findings_told(result.advice).values()] == told
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_upgrade_keeps_its_problem_its_caveat_and_the_present_release():
     signed = assess(signed_and_reopened(after_plan(two_faults()).advice))
     upgrade, memory = findings(signed)
@@ -109,8 +89,7 @@ def test_an_upgrade_keeps_its_problem_its_caveat_and_the_present_release():
     assert text.count("Windows Server 2012 R2 → 2022 (planned)") > 1, "the list of VMs has it too"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_word_and_the_slides_have_the_table(language):
     draft = assess(two_faults()).advice
@@ -129,7 +108,7 @@ def test_word_and_the_slides_have_the_table(language):
         assert change in word.replace("\N{NO-BREAK SPACE}", " ")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("releases", "takes_new_vms"),
     [
@@ -150,8 +129,7 @@ def test_a_typed_upgrade_has_the_caveat_too():
     assert "The order excludes this work" in chapter(summary_chapter(result), "To change")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_accepted_miss_is_named_in_the_opening_and_keeps_its_row():
     design = two_faults()
     upgrade, memory = (
@@ -171,8 +149,7 @@ def test_an_accepted_miss_is_named_in_the_opening_and_keeps_its_row():
     assert taken["Decision"] == AGREED
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_draft_has_the_order_with_its_changes_and_a_signed_version_the_signed_one():
     draft = assess(two_faults())
     assert (
@@ -189,8 +166,7 @@ def test_a_draft_has_the_order_with_its_changes_and_a_signed_version_the_signed_
     assert findings_told(signed.advice) == findings_told(draft.advice)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_that_has_become_needless_stays_until_it_is_taken_back():
     design = edited(after_plan(two_faults()).advice.design, "instances: 8", "instances: 2")
     result = assess(design)
@@ -203,8 +179,7 @@ def test_a_fix_that_has_become_needless_stays_until_it_is_taken_back():
     assert len(findings(withdrawn)) == 1
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_that_has_become_too_large_gets_the_size_of_today_once_it_is_withdrawn():
     def with_vms(count):
         apps = f"name: Apps, product: other, instances: {count}, memory: 16, {SMALL}"
@@ -218,7 +193,7 @@ def test_a_fix_that_has_become_too_large_gets_the_size_of_today_once_it_is_withd
     assert findings(reopened(withdrawn)) == [fresh]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_has_its_own_symptom_and_not_that_of_an_earlier_row():
     barn = "\n  - {name: Barn, role: dr, standing: yes, host_release: 2019, host_count: 1, "
     barn += "host_installed_memory: 32, local_controller: outside}"
@@ -230,8 +205,7 @@ def test_a_row_has_its_own_symptom_and_not_that_of_an_earlier_row():
     assert "2019 to 2022" in release["Our recommendation"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_heading_of_the_diagram_names_the_first_row():
     result = assess(faulty(HEALTH_CHECK))
     assert "memory" in findings(result)[0]["Issue"]
@@ -239,8 +213,7 @@ def test_the_heading_of_the_diagram_names_the_first_row():
     assert heading == "Not met: memory of Depot if a host fails"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_apply_all_does_not_buy_a_link_that_was_refused_while_another_fault_hid_its_effect():
     design = faulty(HEALTH_CHECK)
     result = after_plan(choose(design, ids_by_number(assess(design).advice)[3], "accept"))
@@ -250,7 +223,7 @@ def test_apply_all_does_not_buy_a_link_that_was_refused_while_another_fault_hid_
     assert "All others are met once the agreed changes (No. 1, 2 and 4) are made" in opening(result)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_release_of_a_product_takes_an_assumed_guest_os_along():
     mail = f"name: Mail, product: exchange, product_release: 2016, memory: 128, {SMALL}"
     design = edited(design_of(mail), "host_release: 2022", "host_release: 2016")
@@ -259,7 +232,7 @@ def test_a_new_release_of_a_product_takes_an_assumed_guest_os_along():
     assert after.workload("Mail").answers["guest_system"] == "2019"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_several_old_releases_are_upgraded_in_one_sentence():
     old = (
         f"name: {name}, product: other, guest_system: {release}, memory: 8, {SMALL}"

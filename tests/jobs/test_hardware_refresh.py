@@ -17,7 +17,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.proposals.variants import recommended
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 DESIGN = """
 schema: 1

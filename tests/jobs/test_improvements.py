@@ -57,8 +57,7 @@ def test_a_single_point_is_a_row_without_a_plan_and_orders_its_part(design, word
     assert ordered(data["improvements"]["order"], words) == quantity, data["improvements"]["order"]
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "design",
     [
@@ -94,8 +93,7 @@ def test_path_and_switch_share_one_row():
     assert "MPIO" in row["change"]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("choice", ["cure", "accept"])
 def test_a_path_that_a_shortage_hides_has_the_id_that_it_has_with_enough_memory(choice):
     design = office(ONE_PATH, SHORT)
@@ -105,7 +103,7 @@ def test_a_path_that_a_shortage_hides_has_the_id_that_it_has_with_enough_memory(
     assert path["decision"] == with_room["decision"] == later["decision"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_hidden_path_can_be_taken_alone_and_taken_back():
     design = office(ONE_PATH, SHORT)
     (path,) = rows_of(design)
@@ -114,8 +112,7 @@ def test_a_hidden_path_can_be_taken_alone_and_taken_back():
     assert choose(taken, path["decision"], "one-path").sites == design.sites
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_declined_row_is_left_alone_also_after_the_plan():
     design = office(ONE_PATH, NO_WITNESS, host_installed_memory=40)
     path, witness = rows_of(design)
@@ -157,7 +154,7 @@ def test_denying_the_presumed_witness_leads_to_the_row():
     assert not any(entry["reopened"] for entry in after["customer_decisions"])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_title_keeps_the_rows_and_a_kept_choice_does_not():
     design = office(ONE_PATH, SHORT)
     advice = assess(design).advice
@@ -170,14 +167,14 @@ def test_a_title_keeps_the_rows_and_a_kept_choice_does_not():
     assert improvements_of(advice_with_own_words(advice, words)) == ()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_changes_no_row():
     design = office(ONE_PATH, NO_WITNESS, host_installed_memory=40)
     advice = assess(design).advice
     assert rows_of(approved(advice, "9.0", advice.as_of)) == rows_of(design)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "mark"), [("en", "| Plan |"), ("ja", "| 計画対応 |")])
 @pytest.mark.parametrize("faults", [[ONE_PATH], [ONE_PATH, SHORT]])
 def test_summary_marks_the_last_row_and_tells_it_once(faults, language, mark):
@@ -187,7 +184,7 @@ def test_summary_marks_the_last_row_and_tells_it_once(faults, language, mark):
     assert page.count("MPIO") == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_shortage_at_one_of_two_sites_hides_neither_path():
     design = office(ONE_PATH, SHORT)
     other = office(ONE_SWITCH)

@@ -101,8 +101,7 @@ def test_the_table_of_workloads_reads_the_names_that_it_shows():
     assert design.tier("低優先").name == "Low priority"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", FOREIGN)
 def test_no_document_has_a_made_up_name_in_the_other_language(language):
     advice = advice_for_readers_of(language)
@@ -116,7 +115,7 @@ def test_no_document_has_a_made_up_name_in_the_other_language(language):
     assert {"ja": "| 最重要 |", "en": "| Critical |"}[language] in texts[0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_scripts_and_the_questionnaire_keep_the_stored_names():
     advice = advice_for_readers_of("ja")
     with zipfile.ZipFile(io.BytesIO(make_handover_file("build", advice, "ja"))) as files:
@@ -132,8 +131,7 @@ def test_scripts_and_the_questionnaire_keep_the_stored_names():
     assert names_in(read.design, "ja")[:2] == ["サイト 1", "災害対策サイト"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_japanese_screen_has_a_made_up_name_in_english():
     design = parse(BEGUN_IN_ENGLISH).design
     at = opened("ja", design, "machines", unfold=True, details=True)
@@ -146,7 +144,7 @@ def test_no_japanese_screen_has_a_made_up_name_in_english():
     assert write(design_of(at)) == write(design)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("screen", "shown", "typed"),
     [("needs", "標準", "Standard"), ("locations", "サイト 1", "Site 1")],
@@ -158,8 +156,7 @@ def test_typing_the_stored_name_keeps_it_in_every_language(screen, shown, typed)
     assert typed in names_in(parse(write(design_of(at))).design, "ja")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_that_was_decided_in_english_names_the_sites_in_japanese():
     design = parse(BEGUN_IN_ENGLISH).design
     fix = assess(design).to_dict()["plan"]["changes"][0]  # the link of 2 Mbps is too slow

@@ -123,7 +123,7 @@ def test_the_copy_for_a_branch_is_translated_and_a_typed_site_stays_text(site, s
     assert names_in(reopened(design), "ja") == ["ファイル サーバー (Nara)"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_documents_and_decided_rows_have_the_names_in_the_language_of_the_reader():
     design = parse(BEGUN_IN_JAPANESE).design
     fix = assess(design).to_dict()["plan"]["changes"][0]  # the link of 2 Mbps is too slow
@@ -146,7 +146,7 @@ def test_documents_and_decided_rows_have_the_names_in_the_language_of_the_reader
     assert log_with_new_names([both], {saved.workloads[0].name: "ERP"}, ()) == (worded("ERP, ERP"),)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_english_screen_has_the_name_of_a_role_in_japanese():
     design = parse(BEGUN_IN_JAPANESE).design
     at = opened("en", design, "machines", unfold=True, details=True)

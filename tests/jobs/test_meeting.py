@@ -36,7 +36,6 @@ from tests.support.jobs.step_checks import answers_of
 from tests.support.jobs.work import advices_for
 from tests.support.paths import ROOT
 
-sweep = pytest.mark.sweep
 DESIGNS = ROOT / "tests/support/designs/meetings"
 
 
@@ -59,22 +58,6 @@ def test_a_short_meeting_keeps_what_was_decided():
     meeting.decide_at_random(random.Random(0), most=2)
     assert meeting.numbered(witness).is_kept
     assert len(meeting.decided) == 3
-
-
-@sweep
-@pytest.mark.long_repeats(keep_every=10)
-@pytest.mark.parametrize("seed", range(2))
-@pytest.mark.parametrize(
-    "stem",
-    ["one-host-and-maintenance", "replica-and-disk", "guest-cluster", HEALTH_CHECK, "faults-1"],
-)
-def test_a_whole_meeting_keeps_what_was_decided(stem, seed):
-    is_own = (DESIGNS / f"{stem}.yaml").exists()
-    meeting = Meeting(design(stem) if is_own else faulty(stem))
-    meeting.decide_at_random(random.Random(f"{stem} {seed}"), most=10)
-    meeting.decide_the_rest()
-    assert not open_decisions(meeting.advice)
-    meeting.finish_work()
 
 
 RUNNING = """
@@ -116,8 +99,7 @@ WORK = {
 }
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", WORK)
 def test_finished_work_leaves_the_order_and_keeps_its_result(kind):
     *parts, choice = WORK[kind]
@@ -144,8 +126,7 @@ def test_finished_work_leaves_the_order_and_keeps_its_result(kind):
     assert meeting.advice.design.links == agreed.design.links
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("is_typed", [False, True])
 def test_replication_to_azure_leaves_the_order_once_it_is_set_up(is_typed):
     text = RUNNING % (DAILY_COPY, "", OTHER + "disaster: {outage: 4 h, loss: 1 h}")
@@ -178,8 +159,7 @@ LACKING = {
 }
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("part", LACKING)
 def test_what_a_denied_condition_orders_can_be_marked_as_done(part):
     meeting = Meeting(parse(LACKING[part]).design)
@@ -208,15 +188,14 @@ def test_what_a_denied_condition_orders_can_be_marked_as_done(part):
         ),
     ],
 )
-@sweep
+@pytest.mark.slow
 def test_a_guest_cluster_that_runs_has_its_witness_already(system, is_ordered):
     text = RUNNING % ("witness: {azure: yes}", "", f"{system}, guest_storage: {{shared-vhdx: yes}}")
     order = assess(parse(text).design).assessment.order_items
     assert any(item.kind == "witness" for item in order) == is_ordered
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("is_applied_at_once", [False, True])
 def test_more_memory_does_not_reopen_a_declined_witness(is_applied_at_once):
     meeting = Meeting(design("witness-and-memory"))
@@ -230,8 +209,7 @@ def test_more_memory_does_not_reopen_a_declined_witness(is_applied_at_once):
     assert not plan_of(meeting.advice)
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_page_can_reuse_the_search_that_keeps_a_declined_row():
     meeting = Meeting(design("witness-and-memory"))
     meeting.decline(number_of(meeting, "witness"))
@@ -245,8 +223,7 @@ def test_the_page_can_reuse_the_search_that_keeps_a_declined_row():
         ]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_replica_that_would_crowd_out_the_others_waits_for_its_disk_space():
     meeting = Meeting(design("replica-and-disk"))
     replica, disk = 1, 2
@@ -256,20 +233,20 @@ def test_a_replica_that_would_crowd_out_the_others_waits_for_its_disk_space():
     assert not [item for item in order if "Mbps" in item["description"]]
 
 
-@sweep
+@pytest.mark.slow
 def test_a_replica_that_only_lags_is_still_recommended_without_its_link():
     meeting = Meeting(design("replica-and-slow-link"))
     meeting.decline(number_of(meeting, "Mbps"))
     assert [step.id for step in plan_of(meeting.advice).steps] == [meeting.numbered(1).id]
 
 
-@sweep
+@pytest.mark.slow
 def test_an_edit_that_hits_a_further_system_supersedes_a_declined_row():
     meeting = Meeting(design("system-added-after-declining"))
     assert meeting.numbered(meeting.numbered(1).superseded_by).is_reopened
 
 
-@sweep
+@pytest.mark.slow
 def test_an_older_reply_gets_its_words_from_the_figures_of_today():
     advice = assess(design("memory-added-after-declining")).advice
     row = listed_decisions(advice)[0]
@@ -277,15 +254,14 @@ def test_an_older_reply_gets_its_words_from_the_figures_of_today():
     assert "119 GB" in words_of_row(advice, row)[1]
 
 
-@sweep
+@pytest.mark.slow
 def test_declining_an_optional_witness_does_not_accept_a_required_one():
     plan = plan_of(assess(design("witness-declined-as-optional")).advice)
     assert plan.steps
     assert not plan.accepted
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_declined_advice_is_not_asked_again_as_an_optional_row():
     meeting = Meeting(design("guest-cluster"))
     before = numbers_and_topics(meeting.advice)
@@ -294,8 +270,7 @@ def test_declined_advice_is_not_asked_again_as_an_optional_row():
     assert numbers_and_topics(meeting.advice)[: len(before)] == before
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_declined_size_stays_when_a_smaller_one_would_now_do():
     meeting = Meeting(faulty(HEALTH_CHECK))
     link = number_of(meeting, "Mbps")
@@ -307,8 +282,7 @@ def test_a_declined_size_stays_when_a_smaller_one_would_now_do():
     assert "100 Mbps" in text_of_row(advice, row, "en").change
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_memory_upgrade_keeps_its_hosts_when_another_row_adds_a_host():
     meeting = Meeting(faulty("faults-1"))
     witness, memory = (meeting.numbered(number_of(meeting, word)) for word in ("witness", "memory"))
@@ -319,8 +293,7 @@ def test_a_memory_upgrade_keeps_its_hosts_when_another_row_adds_a_host():
     assert "each of the 2 hosts" in text_of_row(advice, row, "en").change
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_numbers_survive_renaming_and_signing():
     meeting = Meeting(faulty(HEALTH_CHECK))
     meeting.decline(3)
@@ -332,8 +305,7 @@ def test_numbers_survive_renaming_and_signing():
     assert numbers_and_topics(saved_and_opened(signed)) == numbers
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_plan_keeps_the_order_of_the_work_whatever_the_numbers():
     fresh = assess(faulty(HEALTH_CHECK)).to_dict()
     work = [change["decision"] for change in fresh["plan"]["changes"]]
@@ -352,8 +324,7 @@ def test_a_number_that_an_older_file_gives_twice_or_leaves_out_is_not_used():
     assert [entry.id for entry in loaded.design.own_words.log] == ["a"]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_dropped_target_keeps_its_words_when_a_backup_is_added_instead():
     meeting = Meeting(design("no-recovery-site"))
     before = words_of_row(meeting.advice, meeting.numbered(1))

@@ -43,7 +43,7 @@ def test_changes_that_a_controller_loses_only_for_lack_of_room_have_that_cause(g
     assert (row.status, row.reason) == expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_lack_of_memory_is_not_blamed_on_a_replica(language):
     text = report(assess(design()), language)
@@ -52,8 +52,7 @@ def test_a_lack_of_memory_is_not_blamed_on_a_replica(language):
     assert phrase("assessment.reason.copy-lags", language) not in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_risk_accepted_elsewhere_is_no_drawback_of_an_alternative():
     given = design(further=OLD)
     rows = assess(given).to_dict()["customer_decisions"]

@@ -25,8 +25,7 @@ def storage_of(result):
     return [cluster["storage"] for cluster in result.to_dict()["clusters"]]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [12, 25, 40])
 def test_used_space_alone_gives_the_same_storage_with_a_minimum_size(count):
     sized, used = imported("Disk (GB)", count), imported("Used storage (GB)", count)
@@ -36,7 +35,7 @@ def test_used_space_alone_gives_the_same_storage_with_a_minimum_size(count):
         assert {item.at_least for item in items} == {is_minimum}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_summary_says_at_least_of_drives_that_rest_on_used_space():
     summary = report(imported("Used storage (GB)")).split("\n## 2.")[0]
     assert "at least" in next(line for line in summary.splitlines() if "drives" in line).lower()
@@ -50,8 +49,7 @@ def test_a_proposal_says_that_no_target_is_specified(language):
     assert words in variant_cards(variants, language)[0].status_text
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("assurance", "status"), [("no", "at-risk"), ("yes", "met"), ("", "met")])
 def test_guests_without_updates_are_at_risk_at_a_new_site_too(assurance, status):
     """Support for Windows Server 2016 ends on 12 January 2027. Paid updates need the contract."""

@@ -27,7 +27,7 @@ def assert_no_rejected_wish(design):
     assert "not followed" not in report(result)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kinds", "told"),
     [
@@ -47,7 +47,7 @@ def test_the_row_tells_the_move_and_no_wish_is_left_over(kinds, told):
     assert taken(agreed, "single-switch", "withdraw").sites == design.sites
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_networks_that_keep_their_ports_are_not_said_to_move():
     design = site_with("guest-service", "management", "csv", "live-migration", adapters=10)
     assert "no ports of its own" not in report(assess(design))
@@ -70,7 +70,7 @@ def test_a_planned_network_that_is_not_built_is_still_reported():
     assert (wish.decision, wish.option) == ("network.management", "own-network")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("ports", "are_enough"), [(6, True), (8, True), (4, False)])
 def test_an_existing_management_network_keeps_its_own_ports(ports, are_enough):
     """Two ports each for management, the VMs and iSCSI make six."""
@@ -89,7 +89,7 @@ def test_an_existing_management_network_keeps_its_own_ports(ports, are_enough):
     assert not blueprint.unfollowed
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("ports", [6, None])
 @pytest.mark.parametrize("kind", ["management", "guest-service", "csv", "live-migration"])
 def test_an_existing_network_is_never_called_a_preference(kind, ports):
@@ -128,8 +128,7 @@ SLOW_POOL = ON_S2D | {
 }
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "topic"), [(OLD_HOSTS, "missed"), (SHARED_ISCSI, "refused"), (SLOW_POOL, "refused")]
 )

@@ -44,7 +44,7 @@ def text_of(design, language="en"):
     return report(assess(design), language).replace("\xa0", " ")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_row_gives_the_longest_downtime_and_the_support_of_each_method():
     row = row_on_method(assess(design_of(FILES)).to_dict())
     effects = {choice["id"]: choice["effect"].replace("\xa0", " ") for choice in row["choices"]}
@@ -58,7 +58,7 @@ def test_the_row_gives_the_longest_downtime_and_the_support_of_each_method():
     assert "preview" in effects["admin-center"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "site", "speed", "advised"),
     [
@@ -73,7 +73,7 @@ def test_we_advise_an_online_copy_only_if_a_night_is_too_short(workload, site, s
     assert [choice["id"] for choice in row["choices"] if choice["recommended"]] == [advised]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_choosing_a_method_changes_the_chapter_and_can_be_withdrawn():
     design = design_of(FILES)
     key = row_on_method(assess(design).to_dict())["id"]
@@ -84,8 +84,7 @@ def test_choosing_a_method_changes_the_chapter_and_can_be_withdrawn():
     assert "vsphere.method" not in choose(chosen, key, "withdraw").site("Main").answers
 
 
-@pytest.mark.long_repeats(keep_every=5)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "tools"),
     [
@@ -116,7 +115,7 @@ def test_admin_center_leaves_a_guest_that_it_does_not_list_to_an_offline_convers
     assert copy.downtime_seconds(MoveMethod.ADMIN_CENTER) == pytest.approx(44_750, abs=1)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_design_that_an_earlier_release_signed_keeps_vmm_also_after_an_edit():
     design = load(ROOT / "tests/released/1.11/reused-array.signed.yaml")
     point = Point("workload", (design.workloads[0].name,), "disk_gb")
@@ -130,7 +129,7 @@ def waves_of(design):
     return move, [[vm.workload for vm in wave.machines] for wave in move.waves]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_lists_the_systems_data_and_downtime_of_each_wave():
     tests = system("Tests", rto="1 d", instances=10)
     waves = rows(text_of(design_of(FILES, tests, copy_mbps=2000)), "Wave", "Systems")
@@ -142,7 +141,7 @@ def test_the_rationale_lists_the_systems_data_and_downtime_of_each_wave():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_wave_counts_only_its_own_vms_of_a_system_that_is_divided():
     machines = "name,processors,memory_gb,disk_gb\n" + "".join(
         f"vm{n:02},2,8,100\n" for n in range(16)
@@ -162,7 +161,7 @@ def test_new_hosts_get_waves_although_the_old_ones_are_not_described():
 
 
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 8))]
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 8))]
 )
 def test_waves_follow_tiers_dependencies_and_redundancy_where_there_is_room(seed):
     draw = random.Random(seed)
@@ -186,8 +185,7 @@ def test_waves_follow_tiers_dependencies_and_redundancy_where_there_is_room(seed
     assert len(numbers("Farm")) > 1
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("other", "first"),
     [
@@ -209,7 +207,7 @@ def test_a_large_file_server_is_no_trial_although_it_is_the_least_important(othe
 
 
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(1, 12))]
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))]
 )
 def test_a_trial_holds_only_a_few_small_uncritical_vms(seed):
     draw = random.Random(seed)
@@ -230,7 +228,7 @@ def test_a_trial_holds_only_a_few_small_uncritical_vms(seed):
         assert len(waves[0]) <= 10
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_wave_copies_the_disks_of_a_domain_controller():
     controllers = system("DC", "ad-domain-controller", deployment="multi-master", instances=2)
     waves = rows(text_of(design_of(controllers, FILES)), "Wave", "Systems")

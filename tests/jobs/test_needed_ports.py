@@ -37,8 +37,7 @@ def with_paths(design):
     return taken(design, "single-switch", "two-paths")
 
 
-@pytest.mark.long_repeats(keep_every=7)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kinds", "ports", "speed"),
     [
@@ -88,7 +87,7 @@ def test_the_second_switch_does_not_carry_out_a_move_that_was_declined():
     assert answers == {**design.sites[0].answers, "switches": 2}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_second_paths_use_the_ports_that_are_on_order():
     planned = site_with(["management"], 4, planned="{adapters: 6}")
     agreed = with_fixes(site_with(["management"], 4, "below-10"))
@@ -105,7 +104,7 @@ def test_the_second_paths_use_the_ports_that_are_on_order():
         assert not blueprint.unfollowed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_that_takes_more_ports_includes_them():
     """The VMs and management have two ports each, so iSCSI needs a fifth and a sixth."""
     own = "{plan: own-network}"

@@ -13,7 +13,7 @@ from tests.support.designs.written_designs import (
     summary_chapter,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 SIZE = "processors: 4, memory: 16, disk_gb: 200"
 APP = f"product: other, guest_system: 2019, {SIZE}, tolerated: {{outage: 30 min}}"
@@ -142,7 +142,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(("choice", "is_workgroup"), [("confirm", False), ("deny", True)])
 def test_workgroup_hosts_at_the_recovery_site_give_a_condition(choice, is_workgroup):
     """Without a common domain, the copy is designed again, with a method that needs none."""
@@ -159,7 +158,6 @@ def orders_repository(result):
     return any(code.startswith("backup") for code in ordered(result, "Main"))
 
 
-@pytest.mark.long_sweep
 def test_a_new_site_without_a_backup_is_advised_to_order_a_repository():
     design = two_new_sites()
     assert recommended(result_of(design), "no-repository") == "order-repository"

@@ -89,7 +89,7 @@ def restored(disk_gb, outage):
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_restore_from_a_third_place_names_its_bandwidth(language):
     offsite = {"backup": "yes", "new_store": "third-place", "restore_mb_s": 200}
@@ -101,7 +101,7 @@ def test_a_restore_from_a_third_place_names_its_bandwidth(language):
     assert "1,600 Mbps" in labels(design, "restore-hosts")[0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_faster_ports_come_before_a_third_place_whose_fix_names_its_bandwidth():
     offsite = {"backup": "yes", "new_store": "second-site", "restore_mb_s": 1000}
     store = {"role": "dr", "standing": "yes", "host_count": 1, "adapters_speed": "below-10"}
@@ -116,7 +116,7 @@ def test_faster_ports_come_before_a_third_place_whose_fix_names_its_bandwidth():
     assert "8,000 Mbps" in second
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "items", "expected"),
     [
@@ -134,15 +134,14 @@ def test_a_required_recovery_from_ransomware_gets_an_immutable_copy(answers, ite
     assert (immutable_items(design), conditions(design)) == (items, expected)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_immutable_copy_is_ordered_without_a_requirement_or_twice():
     assert not immutable_items(design_of([site()], [system()]))
     limited = design_of([site()], [system(restore={"outage": "1 d"})])
     assert immutable_items(limited) == ["backup-store"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denied_immutable_copy_is_a_miss_whose_fix_is_ordered_or_a_condition():
     design = design_of([site(offsite={"backup": "no"})], [system(**RANSOMWARE)])
     assert not conditions(taken(design, "unstated-isolated-backup", "confirm"))
@@ -154,8 +153,7 @@ def test_a_denied_immutable_copy_is_a_miss_whose_fix_is_ordered_or_a_condition()
     assert conditions(taken(local, "missed", "cure")) == ["isolated-backup"]
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("at_site", "of_system", "is_lacking"),
     [
@@ -179,7 +177,7 @@ def stretched(hosts, places, **of_system):
     return design_of([site(**answers, places=places)], [system(tolerated=limits, **of_system)])
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "places", "loses"),
     [
@@ -197,7 +195,7 @@ def test_a_restart_over_an_asynchronous_copy_loses_data(hosts, places, loses):
     assert (cell.way, cell.loss.worst, cell.standing) == expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "replication", "of_system", "status"),
     [
@@ -220,8 +218,7 @@ def test_a_running_vm_does_not_move_to_a_lagging_copy(hosts, replication, of_sys
         assert assessment_of(plan_of(result.advice).after).status == "met"
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answers",
     [
@@ -244,8 +241,7 @@ def test_data_on_an_own_lun_stays_in_its_building_until_a_fix_moves_it(answers):
     assert is_clustered == ("deployment" in answers)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("others", "keeps_array"),
     [
@@ -264,7 +260,7 @@ def test_the_array_goes_with_the_last_data_on_it(others, keeps_array):
     assert (PartKind.ARRAY in {part.kind for part in fixed.blueprint.infrastructure}) == keeps_array
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sites", "answers", "is_condition"),
     [
@@ -291,14 +287,13 @@ def test_a_requested_controller_is_added_although_none_is_listed():
     assert sorted(vm.size.memory for vm in told.blueprint.machines_at("Works")) == [4, 8]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_added_controller_needs_room_and_is_told():
     assert assess(cut_off(host_memory=10)).assessment.status == "not-met"
     assert "we add a domain controller" in report(assess(cut_off()))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_added_controller_outlasts_signing_and_reaches_every_output():
     advice = assess(cut_off()).advice
     design = signed_and_reopened(advice)
@@ -316,7 +311,7 @@ def with_single_controller(at_site=(), of_controller=(), of_system=()):
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "on_site"),
     [
@@ -337,14 +332,14 @@ def test_the_controller_in_azure_is_the_partner_of_a_single_one(answers, on_site
     assert "single-domain-controller" not in risks
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_runbook_uses_the_controller_that_runs_in_azure():
     text = runbook(assess(with_single_controller()).advice, "en")
     assert "The domain controller in Azure is already running" in text
     assert "fail over the replicated ones" not in text
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("hub", ["Zurich", "Aarau"])
 def test_only_links_of_the_design_are_named(hub):
     on_its_own = {"survive": {"isolation": "yes"}}

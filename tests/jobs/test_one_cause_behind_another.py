@@ -13,7 +13,7 @@ from tests.support.jobs.choosing import listed, taken
 from tests.support.jobs.plans import edited
 from tests.support.outputs.rationale import chapter, findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 NO_CONTROLLER_AT_BRANCH = """
 schema: 1
@@ -56,7 +56,6 @@ def with_change(design, change):
     return choose(design, change["decision"], change["choice"])
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("product", ["other", "file-server", "sql-server, sql_edition: standard"])
 def test_older_recovery_hosts_do_not_keep_a_missing_controller_from_being_fixed(product):
     design = estate(product, release="2019")
@@ -70,7 +69,6 @@ def test_older_recovery_hosts_do_not_keep_a_missing_controller_from_being_fixed(
     assert after.assessment.blueprint.workloads["Orders"].copy.kind == "hyper-v-replica"
 
 
-@pytest.mark.long_sweep
 def test_an_agreed_replica_is_not_among_those_that_run_today():
     design = estate()
     (change,) = changes(design)
@@ -80,7 +78,6 @@ def test_an_agreed_replica_is_not_among_those_that_run_today():
         assert "our assumption" not in summary
 
 
-@pytest.mark.long_sweep
 def test_encrypting_an_agreed_replica_leaves_its_finding_and_can_outlast_it():
     design = estate()
     (change,) = changes(design)
@@ -93,7 +90,6 @@ def test_encrypting_an_agreed_replica_leaves_its_finding_and_can_outlast_it():
     assert not listed(withdrawn, "refused")
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("memory_gb", [64, 80, 256])
 def test_a_missing_witness_is_fixed_by_a_witness_whether_or_not_memory_is_short(memory_gb):
     """While the cluster stops, the replicas take over. With a witness, the hosts need the room."""
@@ -110,7 +106,6 @@ def test_a_missing_witness_is_fixed_by_a_witness_whether_or_not_memory_is_short(
     assert assess(design).to_dict()["plan"]["status"] == "met"
 
 
-@pytest.mark.long_sweep
 def test_a_fix_that_also_enlarges_an_agreed_part_keeps_its_own_issue():
     design = estate(space="1000")
     more_space, _ = changes(design)
@@ -125,7 +120,6 @@ def test_a_fix_that_also_enlarges_an_agreed_part_keeps_its_own_issue():
     assert "Branch has 4 TB of disk space" in row["Issue"]
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     "wish", ["pool_resiliency: two-way-mirror", "csv_file_system: refs", "witness: cloud"]
 )

@@ -20,7 +20,6 @@ from knowledge.text.plan.minutes import design_with_plan
 
 TESTS = Path(__file__).parent.parent
 LAST_DAY, DAY_AFTER = "2027-01-12", "2027-01-13"
-sweep = pytest.mark.sweep
 
 
 def data_of(name):
@@ -82,7 +81,7 @@ def test_a_partner_that_is_off_takes_nothing_over_until_it_is_started():
     assert after.assessment.order_items == before.assessment.order_items
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "system",
     [
@@ -101,7 +100,7 @@ def test_any_kind_of_partner_is_started(system, powers):
     assert steps(stopped) == [{("Web", "partner_power"): "running"}]
 
 
-@sweep
+@pytest.mark.slow
 def test_a_secondary_that_is_off_is_no_standby():
     site = {"shared_storage": {"fc-san": "no"}, "wishes": {"platform": "standalone"}}
     system = {"product": "sql-server", "deployment": "log-shipping", "tolerated": {"outage": "4 h"}}
@@ -113,7 +112,7 @@ def test_a_secondary_that_is_off_is_no_standby():
     assert steps(results[2]) == [{("OldWeb", "partner_power"): "running"}]
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "system"),
     [
@@ -141,8 +140,7 @@ def test_a_controller_at_the_other_site_is_a_condition_and_is_not_ordered():
     assert not result.assessment.order_items
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_confirmed_standby_exists_and_a_denied_one_is_a_row():
     design = design_of("remote-controller")
     assert "a running VM of AD at Reserve" in report(assess(design), "en")
@@ -155,7 +153,7 @@ def test_a_confirmed_standby_exists_and_a_denied_one_is_a_row():
     assert (ordered(fixed, "new-machine"), unmatched_replies(fixed.advice)) == (1, {})
 
 
-@sweep
+@pytest.mark.slow
 def test_a_standby_leaves_the_id_of_the_replication_alone():
     data = data_of("remote-controller")
     del data["workloads"][1]["wishes"]
@@ -168,7 +166,7 @@ def test_a_standby_leaves_the_id_of_the_replication_alone():
     assert "unstated-standby" in both
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("system", "expected"),
     [
@@ -184,7 +182,7 @@ def test_the_method_or_the_number_says_that_a_standby_exists(system, expected):
     assert ordered(result, "new-machine") == 0
 
 
-@sweep
+@pytest.mark.slow
 def test_denying_the_standby_of_a_group_buys_no_member_at_home():
     design = design_of("specified-group", system={"wishes": {}, "second_copy": {}})
     fixed = after_plan(assess(answered(design, "unstated-standby", "deny")))
@@ -192,8 +190,7 @@ def test_denying_the_standby_of_a_group_buys_no_member_at_home():
     assert (fixed.status, added) == ("met", ["Reserve"])
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_vm_that_a_fix_propose_add_or_a_new_site_brings_is_ordered_and_not_asked_about():
     adding = data_of("remote-controller")
     adding["sites"][1]["local_controller"] = "add"
@@ -207,7 +204,7 @@ def test_a_vm_that_a_fix_propose_add_or_a_new_site_brings_is_ordered_and_not_ask
         assert ordered(result, "new-machine") > 0
 
 
-@sweep
+@pytest.mark.slow
 def test_signing_orders_no_standby_that_was_taken_to_exist():
     result = assess(design_of("remote-controller", site={"planned": {"host_count": 3}}))
     signed = assess(parse(write(approved(result.advice, "1.0", "2027-01-04"))).design)
@@ -222,7 +219,7 @@ def test_confirming_the_adapters_writes_no_layout():
     assert status(assess(confirmed)) == "met"
 
 
-@sweep
+@pytest.mark.slow
 def test_the_confirmation_outlasts_the_description_of_one_network():
     confirmed = write(answered(design_of("four-ports"), "unstated-networks", "confirm"))
     described = "  adapters: 4\n  networks: {iscsi-host: {redundancy: mpio}}\n"
@@ -231,7 +228,7 @@ def test_the_confirmation_outlasts_the_description_of_one_network():
     assert (conditions(result), unmatched_replies(result.advice)) == ([], {})
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("ports", [2, 3, 4, 6])
 @pytest.mark.parametrize("speed", ["not-stated", "below-10", "from-10"])
 def test_no_port_is_bought_for_a_layout_that_nobody_has_stated(ports, speed):
@@ -240,7 +237,7 @@ def test_no_port_is_bought_for_a_layout_that_nobody_has_stated(ports, speed):
     assert (result.status, conditions(result), steps(result)) == ("met", ["networks"], [])
 
 
-@sweep
+@pytest.mark.slow
 def test_denied_redundancy_buys_second_paths_only_for_the_vms_and_their_storage():
     site = {"adapters": "as-needed", "host_installed_memory": 384}
     denied = answered(design_of("four-ports", site=site), "unstated-networks", "deny")
@@ -250,7 +247,7 @@ def test_denied_redundancy_buys_second_paths_only_for_the_vms_and_their_storage(
     assert ordered(assess(answered(denied, "single-switch", "two-paths")), "upgrade") == 2 * 3
 
 
-@sweep
+@pytest.mark.slow
 def test_a_second_port_and_the_ports_of_an_added_host_or_array_are_ordered():
     assert steps(assess(design_of("one-port"))) == [{("Works", "adapters"): 2}]
     added = assess(design_of("added-host"))
@@ -261,7 +258,7 @@ def test_a_second_port_and_the_ports_of_an_added_host_or_array_are_ordered():
     assert steps(assess(design_of("one-port", site=site))) == [{("Works", "adapters"): 4}]
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "mark"), [("en", "Not reported"), ("ja", "未確認")])
 def test_only_described_ports_are_shown_and_the_other_networks_are_advice(language, mark):
     result = assess(design_of("one-iscsi-path"))
@@ -278,7 +275,7 @@ def hosts_2016(assurance="not-stated", **changes):
     return design_of("hosts-2016", software_assurance={"windows": assurance}, **changes)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("assurance", "after"), [("not-stated", "met-if"), ("yes", "met-if"), ("no", "at-risk")]
 )
@@ -287,7 +284,7 @@ def test_paid_updates_count_from_the_day_after_the_end_of_support(assurance, aft
     assert [status(assess(design, day)) for day in (LAST_DAY, DAY_AFTER)] == ["met", after]
 
 
-@sweep
+@pytest.mark.slow
 def test_one_condition_names_release_and_date_and_its_id_ignores_the_vms():
     data = data_of("hosts-2016")
     guest = data["workloads"][0] | {"name": "Old", "guest_system": "2016"}
@@ -309,7 +306,7 @@ def test_one_condition_names_release_and_date_and_its_id_ignores_the_vms():
     assert status(assess(answered(hosts_2016(), "unstated-paid-updates", "confirm"))) == "met"
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("is_denied", [False, True])
 def test_without_paid_updates_hosts_and_guests_have_to_be_upgraded(is_denied):
     design = hosts_2016("yes" if is_denied else "no", system={"guest_system": "2016"})
@@ -324,7 +321,7 @@ def test_without_paid_updates_hosts_and_guests_have_to_be_upgraded(is_denied):
     assert not unmatched_replies(after.advice)
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("system", "expected"),
     [
@@ -340,8 +337,7 @@ def test_only_running_production_guests_need_paid_updates(system, expected):
     assert conditions(result) == expected
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_sql_server_and_guests_at_a_new_site_stay_a_risk_and_are_not_in_the_order():
     old_guest = assess(design_of("old-guest-at-new-site"))
     assert status(old_guest) == "at-risk"  # it rules out Software Assurance, and so the updates
@@ -355,13 +351,13 @@ def test_sql_server_and_guests_at_a_new_site_stay_a_risk_and_are_not_in_the_orde
     assert "Paid security updates (Microsoft SQL Server 2016) are not" in report(specified)
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["sound-group", "sound-replica", "sound-three-hosts"])
 def test_a_sound_estate_that_says_what_it_has_is_plainly_met(name):
     assert status(assess(design_of(name), "2027-02-01")) == "met"
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stem", "day", "expected"),
     [
@@ -436,8 +432,7 @@ def suppositions(result):
                 yield question, site.name
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_nothing_is_supposed_where_all_sites_exist():
     plainly_met = 0
     for seed in range(24):

@@ -13,6 +13,7 @@ from knowledge.text.plan.minutes import design_with_plan
 from knowledge.text.plan.rows import finding_rows
 from tests.support.jobs.findings import assert_findings_stay, words_of_row
 from tests.support.jobs.plans import HEALTH_CHECK, after_plan, edited, faulty, reopened
+from tests.support.long_proofs import thinned
 
 
 def estate(*, vms, hosts=3, spare=1, large_gb=4):
@@ -61,7 +62,7 @@ def test_a_row_tells_the_gravest_shortage_and_the_one_that_sets_the_size():
     assert "ホスト 2 台の同時障害時" in japanese.problem
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_part_that_is_enlarged_twice_keeps_both_reasons():
     draft = outgrown(estate(vms=12), "spare_hosts: 1", "spare_hosts: 2")
     (larger,) = finding_rows(draft, "en")
@@ -73,9 +74,8 @@ def test_a_part_that_is_enlarged_twice_keeps_both_reasons():
     assert first.superseded_by == second.number
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 6))
 def test_findings_stay_however_the_estate_grows(seed):
     source = random.Random(seed)
     hosts, vms, large_gb = source.randint(3, 4), source.randint(10, 20), source.choice([4, 40, 70])
@@ -94,8 +94,7 @@ def test_findings_stay_however_the_estate_grows(seed):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "growth", [("memory: 32", "memory: 80"), ("change_percent: 4", "change_percent: 20")]
 )

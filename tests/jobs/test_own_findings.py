@@ -120,8 +120,7 @@ def test_the_file_and_the_draft_keep_every_character():
     assert IncrementalWriter().write(design) == write(design)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_finding_takes_the_next_number_and_changes_no_result():
     plain = assess(parse(DESIGN).design).to_dict()
     ours = plain.pop("customer_decisions")
@@ -137,8 +136,7 @@ def test_a_finding_takes_the_next_number_and_changes_no_result():
         assert (own["number"], own["priority"]) == (len(ours) + 1, "act-now")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_finding_is_agreed_done_declined_and_withdrawn():
     design, seen = with_findings(UPS), []
     for choice in ("agree", "done", "not-done", "accept", "withdraw"):
@@ -156,7 +154,7 @@ def test_a_finding_is_agreed_done_declined_and_withdrawn():
     assert ADVICE not in cells_of_build_plan(after(agreed(), "done"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_adding_and_deciding_start_no_search_beside_an_accepted_miss():
     short = parse(DESIGN.replace("memory: 8,", "memory: 200,")).design
     advice = assess(choose(short, listed_decisions(assess(short).advice)[0].id, "accept")).advice
@@ -175,8 +173,7 @@ def test_adding_and_deciding_start_no_search_beside_an_accepted_miss():
     assert advices_for(add_and_decide) <= edits
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_edit_or_a_removal_leaves_the_words_that_the_customer_read():
     read = last_row(agreed())
     reworded = edited(agreed(), replace(UPS, recommendation="Buy a generator."))
@@ -193,7 +190,7 @@ def test_an_edit_or_a_removal_leaves_the_words_that_the_customer_read():
     assert ADVICE not in cells_of_build_plan(removed)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_finding_inherits_nothing_from_a_removed_one():
     design = after(with_findings(replace(UPS, id="1")), "agree", "withdraw")
     (number,) = (row.number for row in own_rows(design))
@@ -202,14 +199,13 @@ def test_a_new_finding_inherits_nothing_from_a_removed_one():
     assert [row.number for row in own_rows(design) if row.is_open] == [number + 1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_renaming_leaves_the_text_as_it_was_typed():
     log = agreed().own_words.log
     assert log_with_new_names(log, {"Main": "Leeds"}, ["ERP"])[-1] == log[-1]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_signed_version_is_compared_with_the_present_findings():
     signed = approved(assess(agreed()).advice, "1.0", "2026-12-30", "C. Kato")
     assert last_row(signed) == last_row(agreed())
@@ -222,8 +218,7 @@ def test_a_signed_version_is_compared_with_the_present_findings():
     assert "The rack is full" in report(assess(later)).partition("What changed since")[2]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "mark"), [("en", "Author's finding"), ("ja", "設計者による指摘")]
 )
@@ -245,7 +240,7 @@ def test_the_text_stays_text_and_is_marked_in_every_output(language, mark):
         assert all(part in text for part in (mark, f"A{MARKUP}", f"B{MARKUP}"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_questionnaire_carries_the_findings_and_reports_what_it_cannot_read():
     design = with_findings(UPS, OwnFinding("007", MARKUP, "", Priority.IMPROVE))
     content = questionnaire_workbook("ja", design)
@@ -260,8 +255,7 @@ def test_the_questionnaire_carries_the_findings_and_reports_what_it_cannot_read(
     assert ["Choose from" in line for line in read.problems] == [True, False]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_longest_finding_fits_its_slide():
     advice = assess(with_findings(OwnFinding("1", "電" * 1000, "源" * 1000))).advice
     deck = pptx.Presentation(io.BytesIO(slide_deck_pptx(advice, "ja")))

@@ -159,8 +159,7 @@ def test_an_edition_is_asked_exactly_if_stating_it_could_change_the_order(seed):
     assert all(stated[presumed] == ordered for presumed in asked)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_confirming_keeps_the_order_and_denying_corrects_it():
     added = design_of(apps(1), database(**TO_GROUP))
     readable = design_of(database(**TO_GROUP, processors=8, readable_secondaries=1))
@@ -187,8 +186,7 @@ def conditions(result):
     return [condition["kind"] for condition in result.to_dict()["conditions"]]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stem", "signed", "needed", "missing"),
     [
@@ -220,7 +218,7 @@ def signed_with(design, **counts):
     return parse(write(replace(version, signed=(signature,)))).design
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signed_licences_stay_until_an_edit_changes_how_many_are_needed():
     design = design_of(apps(2, planned={"instances": 3}))
     short, ample = signed_with(design, standard=16), signed_with(design, datacenter=32)
@@ -237,7 +235,7 @@ def test_signed_licences_stay_until_an_edit_changes_how_many_are_needed():
     assert "shortfall" not in conditions(assess(more))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_again_keeps_the_shortfall_open_but_is_no_reassessment():
     short = signed_with(design_of(apps(2, planned={"instances": 3})), standard=16)
     again = assess(parse(write(approved(assess(short).advice, "1.1", DATE))).design)

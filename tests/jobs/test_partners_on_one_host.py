@@ -53,8 +53,7 @@ def test_the_move_is_the_whole_plan_and_buys_nothing(site, answers):
     assert after.assessment.order_items == before.assessment.order_items
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_move_is_a_planned_change_that_is_saved_and_can_be_withdrawn():
     design = design_of(STANDALONE, system("DHCP", DHCP, "hv1", "hv1"))
     (change,) = assess(design).to_dict()["plan"]["changes"]
@@ -83,8 +82,7 @@ def test_on_a_single_host_the_move_comes_only_with_a_second_host():
     assert steps(result) == [{("Works", "host_count"), ("DHCP", "partner_hosts")}]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_after_the_move_the_plan_is_that_of_partners_found_apart(seed):
     draw = random.Random(seed)

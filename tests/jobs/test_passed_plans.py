@@ -29,7 +29,6 @@ from tests.support.paths import ROOT
 from tests.support.screens.screen_driver import opened as opened_page
 from tests.support.screens.screen_driver import options_in, row_lines, row_with, text_in
 
-sweep = pytest.mark.sweep
 SITE, LINK, VM = Place("site", ("A",)), Place("link", ("A", "B")), Place("workload", ("DB",))
 SCALES = [  # four values in rising order; the second is not needed where there are only three
     (SITE, "host_installed_memory", "128", "160", "192", "256"),
@@ -135,8 +134,7 @@ def filled_in(design, question, value, language):
     return result.design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("index", "language"), [(4, "en"), (7, "ja"), (11, "ja"), (16, "en")])
 def test_a_workbook_ends_a_plan_as_the_file_does(index, language):
     place, question, low, _, high, beyond = SCALES[index]
@@ -204,8 +202,7 @@ def taken_rows(design):
     return [row for row in listed_decisions(assess(design).advice) if row.is_taken]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_passed_changes_buy_nothing_and_keep_their_rows():
     design = hospital()
     advice = assess(design).advice
@@ -218,8 +215,7 @@ def test_passed_changes_buy_nothing_and_keep_their_rows():
             choose(design, rows[1].id, choice)
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_finished_part_that_is_enlarged_again_starts_from_what_was_installed():
     design = with_answers_at_place(hospital(), Place("workload", ("画像参照",)), {"disk_gb": 8000})
     rows = finding_rows(assess(design).advice, "en")
@@ -254,7 +250,7 @@ def kinds_ordered(design):
     return {item.kind for item in assessment_of(assess(design).advice).order_items}
 
 
-@sweep
+@pytest.mark.slow
 def test_work_beyond_a_signed_plan_leaves_the_signature_as_it_was():
     small = parse(ESTATE.replace("volume_gb: 9000", "volume_gb: 1000")).design
     design = signed(assess(design_with_plan(assess(small).advice)).advice, "1.0", "2027-01-04")
@@ -265,8 +261,7 @@ def test_work_beyond_a_signed_plan_leaves_the_signature_as_it_was():
     assert [row.progress for row in taken_rows(done)] == [Progress.DONE]
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_a_finished_offsite_backup_is_still_judged():
     text = ESTATE.replace("backup: yes", "backup: no")
     text = text.replace("disk_gb: 1000", "disk_gb: 1000, disaster: {outage: 7 d, loss: 2 d}")
@@ -276,7 +271,7 @@ def test_a_finished_offsite_backup_is_still_judged():
     assert not kinds_ordered(finished(planned))
 
 
-@sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("choice", ["small-server", "second-site"])
 def test_a_finished_domain_controller_is_not_ordered(choice):
     second = """- {name: B, role: dr, standing: yes, host_release: 2022, host_count: 1,
@@ -295,8 +290,7 @@ workloads:"""
     assert not kinds_ordered(finished(planned))
 
 
-@pytest.mark.long_sweep
-@sweep
+@pytest.mark.slow
 def test_the_overview_shows_a_done_row():
     at = opened_page("en", hospital(), "overview", answers=False)
     row = row_with(at, "4,000 GB")

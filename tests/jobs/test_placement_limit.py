@@ -54,7 +54,7 @@ def existing(count):
 SPECIFIED = {"growth_percent": 20, "host_installed_memory": 512}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_large_vm_gets_more_memory_and_not_seventeen_hosts():
     result = assessed(SPECIFIED, {384: 1, 12: 20})
     assert (hosts(result), result.assessment.status.is_met) == (3, False)
@@ -84,7 +84,7 @@ def test_a_shortage_of_small_vms_is_still_offered_one_more_host():
     assert {"host_count": 5} in options(assessed(existing(4), {8: 48}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_a_proposal_keeps_the_limit_and_its_plan_meets_the_requirements(seed):
     draw = random.Random(seed)
@@ -96,7 +96,7 @@ def test_a_proposal_keeps_the_limit_and_its_plan_meets_the_requirements(seed):
     assert after.assessment.status.is_met
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_no_option_exceeds_the_limit(seed):
     draw = random.Random(seed)

@@ -10,10 +10,9 @@ from knowledge.search.methods.table import method_table
 from knowledge.terms import Verdict
 from tests.support.jobs.plans import HEALTH_CHECK, advice_on_faulty
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
-@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize("event", [Event.HOST, Event.SITE])
 @pytest.mark.parametrize("name", ["Files", "ERP DB", "Print"])
 def test_lack_of_memory_recommends_no_method_that_the_plan_does_not_take(name, event):
@@ -29,7 +28,6 @@ def test_too_few_ports_are_one_risk():
     assert kinds & {"too-few-adapters", "wish-discouraged"} == {"too-few-adapters"}
 
 
-@pytest.mark.long_sweep
 def test_existing_sql_server_licences_are_one_assumption():
     text = report(advice_on_faulty(HEALTH_CHECK), "en")
     assert text.count("SQL Server licences cover") == 1

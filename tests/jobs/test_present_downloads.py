@@ -9,8 +9,7 @@ from tests.support.screens.screen_driver import key
 from tests.support.screens.shown_page import shown_page
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_design_above_one_mebibyte_is_downloaded_as_it_is_now():
     with shown_page("en", padded_design(), "machines") as page:
         for hosts in (4, 5):

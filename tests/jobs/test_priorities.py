@@ -16,7 +16,7 @@ from knowledge.text.plan.row_text import rows_in_words
 from tests.support.designs.existing_office import NO_WITNESS, ONE_PATH, SHORT, office
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 def rows(design):

@@ -1,21 +1,17 @@
 """A remark changes neither status nor order, also after saving and opening."""
 
-from dataclasses import replace
-from random import Random
-
 import pytest
 
-from facts.design_file import parse, write
+from facts.design_file import parse
 from facts.sections.own_words import DECLINED, Reply, id_from_topic_and_facts
 from hyperv_ha_advisor import assess
-from knowledge.customer_decisions.asking.decisions import decisions_besides_misses
 from knowledge.estate.assessment.answered_conditions import (
     asked_conditions,
     condition_facts,
     condition_topic,
 )
-from knowledge.tables.choices import trades_by_topic
-from tests.support.jobs.choosing import ordinary_design, released
+from tests.support.jobs.choosing import released
+from tests.support.jobs.remarks import check_remarks_change_nothing, outcome, with_replies
 
 POOL = """schema: 1
 as_of: 2027-01-01
@@ -37,48 +33,18 @@ workloads:
 """
 
 
-def with_replies(design, replies):
-    return replace(design, own_words=replace(design.own_words, replies=replies))
-
-
-def outcome(design):
-    own = assess(parse(write(design)).design).assessment
-    return own.status, own.rows, own.confirmed_conditions, own.denied_conditions, own.order_items
-
-
-def check_remarks_change_nothing(design, more_ids=()):
-    ids = [own.id for own in decisions_besides_misses(assess(design).advice)]
-    # A remark outlives its decision, so a file may have one on any topic.
-    lapsed = (f"{topic}-00000000" for topic in ("missed", "refused", *trades_by_topic()))
-    stored = design.own_words.replies
-    remarks = {
-        key: replace(stored.get(key, Reply(subject="A decision")), remark="Ask finance")
-        for key in (*ids, *lapsed, *stored, *more_ids)
-    }
-    assert outcome(with_replies(design, remarks)) == outcome(design)
-
-
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep_repeats
-@pytest.mark.parametrize(
-    "seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in range(2, 8))]
-)
-def test_words_change_nothing(seed):
-    check_remarks_change_nothing(ordinary_design(Random(seed)))
-
-
 def test_a_remark_on_spare_hosts_buys_no_array():
     check_remarks_change_nothing(parse(POOL).design)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_remark_on_the_switch_neither_buys_nor_drops_a_host():
     kept = released("needless/idle-host.kept")
     check_remarks_change_nothing(kept)
     check_remarks_change_nothing(with_replies(kept, {}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_remark_for_one_site_lifts_no_denial_for_all():
     design = parse(TWO_CAMPUSES).design
     result = assess(design)

@@ -17,6 +17,7 @@ from tests.support.jobs.renaming import renamed_on_page
 from tests.support.jobs.signing import APPS, signed_and_reopened
 from tests.support.jobs.starts import stored_design
 from tests.support.jobs.step_checks import assert_only_renamed, fresh_advice
+from tests.support.long_proofs import thinned
 
 MOST_ANSWERS = {
     "memory": 12,
@@ -52,8 +53,7 @@ def signed_names_by_present_name(design, kind="workload"):
     return {pair.now.name: pair.was.name for pair in pairs if pair.kind == kind}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_system_keeps_what_was_signed_however_many_answers_were_edited(design):
     edited = with_answers_at_place(design, APPS, MOST_ANSWERS)
     after = parse(write(renamed_on_page(edited, "machines", "Apps", "Tills"))).design
@@ -62,9 +62,8 @@ def test_a_system_keeps_what_was_signed_however_many_answers_were_edited(design)
     assert_only_renamed(edited, after)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(8), 2))
 def test_no_sequence_of_names_and_signatures_mixes_up_the_systems(design, seed):
     chance = random.Random(seed)
     signed_names = ["Stock DB", "Apps"]

@@ -10,9 +10,8 @@ from documents.report import report
 from facts.cluster_plan import requested_group_and_cluster_number
 from facts.design_file import load, parse, write
 from facts.inventory.scope import leave_out
-from facts.sections.own_words import CustomerInput, Reply
+from facts.sections.own_words import Reply
 from knowledge.customer_decisions.log.method_reasons import method_reply_id
-from knowledge.customer_decisions.log.renaming import own_words_under_later_ids
 from knowledge.customer_decisions.log.replies import (
     listed_decisions,
     numbered_decisions,
@@ -25,30 +24,21 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.comparison.signing import signed
 from screens.session.design_edits import (
     Place,
-    site_and_workload_places,
     with_site_or_workload_renamed,
 )
 from tests.support.designs.choice_designs import HOSTS, TWO_SITES
 from tests.support.designs.hospital import DATABASE, HOSPITAL
 from tests.support.jobs.choosing import about, taken
-from tests.support.jobs.renaming import renamed_on_page
-from tests.support.jobs.starts import FOLDER, design_with, design_with_random_answers, stored_design
+from tests.support.jobs.renaming import renamed_on_page, with_all_decisions_answered
+from tests.support.jobs.starts import FOLDER, design_with, stored_design
 from tests.support.jobs.step_checks import (
     assert_only_renamed,
-    assert_same_result,
     fresh_advice,
 )
-from tests.support.screens.screen_driver import EXAMPLES, example
+from tests.support.screens.screen_driver import example
 
 
-def with_all_decisions_answered(design):
-    decisions = numbered_decisions(fresh_advice(design))
-    replies = {one.id: Reply("accepted", f"remark {one.number}") for one in decisions}
-    return replace(design, own_words=CustomerInput(replies=replies))
-
-
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("screen", "old", "new"),
     [
@@ -68,8 +58,7 @@ def test_answers_and_reasons_survive_a_new_name(screen, old, new):
     assert not unmatched_replies(fresh_advice(renamed))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_name_after_signing_is_not_told_as_a_changed_answer():
     advice = fresh_advice(with_all_decisions_answered(stored_design("accepted-then-rename")))
     renamed = renamed_on_page(
@@ -79,8 +68,7 @@ def test_a_new_name_after_signing_is_not_told_as_a_changed_answer():
     assert {text.count(reply.remark) for reply in renamed.own_words.replies.values()} == {1}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeypatch):
     design = taken(parse(TWO_SITES).design, HOSTS, "one-host")
     with monkeypatch.context() as patched:
@@ -89,7 +77,7 @@ def test_a_new_name_starts_no_search_for_cures_while_no_miss_is_answered(monkeyp
     assert about(renamed, HOSTS).is_made
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_setting_that_was_kept_against_our_advice_stays_decided_under_a_new_name():
     design = taken(example("planned-networks-2022"), "discouraged", "accept")
     renamed = renamed_on_page(design, "locations", design.sites[0].name, "Hull")
@@ -128,7 +116,7 @@ def place_of(design, machine):
     return Place("workload", (next(holders),))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_typed_name_wins_over_the_imported_one(imported):
     design = with_site_or_workload_renamed(imported, place_of(imported, "WMS-SQL01"), "Stock DB")
     text = report(fresh_advice(design), "en")
@@ -183,7 +171,7 @@ def test_a_refusal_stays_with_a_workload_that_has_the_name_of_a_site():
     assert [row.workload for row in rows if row.is_refusal] == ["Main"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_site_and_a_refused_workload_of_one_name_keep_their_decisions():
     design = load(
         FOLDER.parents[1] / "support/designs/refusals/guest-cluster-on-fc-2008r2.yaml"
@@ -204,35 +192,13 @@ def test_a_vm_that_is_left_out_belongs_to_its_renamed_workload(imported):
     assert [vm.workload for vm in design.left_out] == ["Directory"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_name_does_not_move_the_copies_to_an_equally_suitable_site():
     design = load(FOLDER.parent / "ordinary" / "p09.yaml").design
     for name in ("A", "龍"):
         renamed = with_site_or_workload_renamed(design, Place("site", ("滋賀工場",)), name)
         proposed = fresh_advice(renamed).design.proposed
         assert proposed["workload:販売管理DB"]["second_copy.site"] == name
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "source",
-    [*range(15), *EXAMPLES, *sorted(FOLDER.parent.glob("*/*.yaml"))],
-    ids=lambda source: getattr(source, "stem", None),
-)
-def test_names_in_the_opposite_order_change_no_result_and_no_answer(source):
-    design = (
-        design_with_random_answers(random.Random(source), 12)
-        if isinstance(source, int)
-        else load(source).design
-    )
-    renamed = design = with_all_decisions_answered(design)
-    places = sorted(site_and_workload_places(design), key=lambda place: place.names, reverse=True)
-    for number, place in enumerate(places):
-        renamed = with_site_or_workload_renamed(renamed, place, f"Name {number:03}")
-    before, after = fresh_advice(design), fresh_advice(renamed)
-    replies = own_words_under_later_ids(before, after).replies
-    assert_same_result(before, after, "renaming")
-    assert set(replies) == {one.id for one in numbered_decisions(after)}
 
 
 @pytest.mark.parametrize("second", ["Annex", "Zone"])

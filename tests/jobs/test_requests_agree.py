@@ -36,7 +36,7 @@ workloads:
     return parse(text).design, topic, option
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_request_is_called_possible_unless_the_result_has_a_fault_in_its_setup():
     seen = set()
     for seed in range(40):

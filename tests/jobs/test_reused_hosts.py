@@ -23,6 +23,7 @@ from knowledge.search.comparison.estate import order_list_for_signature
 from knowledge.search.comparison.signing import changes_since_signing, signed
 from knowledge.search.proposals.variants import recommended
 from tests.support.inputs.exports import SERVER, imported, rvtools_export, with_site_answers
+from tests.support.long_proofs import thinned
 
 TODAY = "2027-01-08"
 LARGE, MEDIUM, SMALL = ("Prod", 32, 383.881), ("Prod", 28, 319.9), ("Prod", 24, 255.9)
@@ -51,7 +52,7 @@ def test_reported_memory_is_rounded_to_what_is_installed(reported, installed):
     assert installed_memory_gb(reported) == installed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "vms", "sizes", "licences"),
     [
@@ -72,14 +73,13 @@ def test_the_largest_hosts_are_used_and_their_own_cores_licensed(hosts, vms, siz
     assert (assessment_of(advice).status, ordered(advice, Kind.SERVER)) == ("met", 0)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_further_host_is_the_one_that_was_left_over():
     advice = reusing([SMALL, LARGE, LARGE, LARGE], 18, host_count=4)
     assert (ordered(advice, Kind.SERVER), ordered(advice, Kind.WINDOWS_LICENCE)) == (0, 120)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_keeps_the_order_of_unequal_hosts():
     advice = reusing([SMALL, LARGE, LARGE, LARGE], 27)
     reopened = recommended(parse(write(signed(advice, "1.0", TODAY))).design, TODAY)
@@ -88,14 +88,14 @@ def test_signing_keeps_the_order_of_unequal_hosts():
     assert "for another host size" not in report(reopened, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_says_why_a_free_host_does_not_replace_the_small_server():
     advice = reusing([LARGE] * 4, 18, local_controller="server")
     assert ordered(advice, Kind.SMALL_SERVER) == 1
     assert "We order a small server rather than use one of them" in report(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_shortage_of_unequal_hosts_is_found_and_its_fix_is_ordered():
     # after a large host fails, the others hold 11 + 11 + 7 VMs
     design = replace(reusing([SMALL, LARGE, LARGE, LARGE], 31).design, proposed={})
@@ -106,7 +106,7 @@ def test_a_shortage_of_unequal_hosts_is_found_and_its_fix_is_ordered():
     assert (ordered(after, Kind.UPGRADE), ordered(after, Kind.WINDOWS_LICENCE)) == (1, 120)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_update_that_brings_the_real_sizes_after_signing_reports_the_changed_order():
     hosts = [SMALL, LARGE, LARGE, LARGE]
     advice = reusing(hosts, 18, **{"old_hosts.listed": None})
@@ -138,7 +138,7 @@ def sizes_by_cluster(advice):
 WITH_DMZ = [LARGE] * 3 + [SMALL] * 2 + [("DMZ", 12, 288), ("DMZ", 12, 192)]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cluster_that_is_kept_apart_keeps_its_own_hosts():
     advice = divided(WITH_DMZ, {"Prod": 18, "DMZ": 3})
     assert sizes_by_cluster(advice) == [[(3, 32, 384)], [(1, 12, 192), (1, 12, 288)]]
@@ -149,21 +149,20 @@ def test_a_cluster_that_is_kept_apart_keeps_its_own_hosts():
     assert not changes_since_signing(reopened, TODAY)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cluster_takes_a_left_over_host_before_a_new_one():
     advice = divided(WITH_DMZ, {"Prod": 18, "DMZ": 3}, **{"clusters.plan": "general: 3; DMZ: 3"})
     assert (ordered(advice, Kind.SERVER), ordered(advice, Kind.WINDOWS_LICENCE)) == (0, 96 + 56)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_host_is_bought_for_the_cluster_that_lacks_one():
     advice = divided(WITH_DMZ, {"Prod": 18, "DMZ": 3}, **{"clusters.plan": "general: 6; DMZ: 2"})
     (server,) = (item for item in assessment_of(advice).order_items if item.kind is Kind.SERVER)
     assert (server.count, server.cores, server.size_gb) == (1, 24, 256)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_more_cores_for_divided_hosts_are_ordered_for_those_that_lack_them():
     hosts = [LARGE] * 3 + [("DMZ", 4, 384)] * 2
     design = divided(
@@ -204,8 +203,7 @@ def upgrades(advice):
     return sorted((item.count, item.change.today, item.change.value) for item in items)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "vms", "answers", "sizes", "bought", "licences"),
     [
@@ -267,16 +265,14 @@ def test_only_the_hosts_of_a_short_cluster_are_upgraded(
     assert not assessment_of(after).blueprint.statements.presumed_facts
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hosts_of_unknown_cores_get_memory_only_in_the_short_cluster():
     unknown = dict.fromkeys(("old_hosts.listed", "old_hosts.cores", "vsphere.alike"))
     design = divided([SMALL] * 5, {"Prod": 18, "DMZ": 3}, **THREE_AND_TWO, **unknown).design
     assert upgrades(assess(after_choice(replace(design, proposed={}))).advice) == [(3, 256, 384)]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "row", "order", "step"),
     [
@@ -303,8 +299,7 @@ def test_the_row_the_order_and_the_build_plan_name_the_upgraded_hosts(language, 
     assert step in "".join(plan.element.xpath("//w:t/text()")).replace("\N{NO-BREAK SPACE}", " ")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_upgrade_of_one_cluster_is_signed_reopened_and_withdrawn():
     decided = after_choice(short_of_memory())
     stored = parse(write(signed(recommended(decided, TODAY), "1.0", TODAY))).design
@@ -317,8 +312,7 @@ def test_the_upgrade_of_one_cluster_is_signed_reopened_and_withdrawn():
         assert (assessment_of(withdrawn).status, upgrades(withdrawn)) == ("not-met", [])
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "vms", "answers", "edit"),
     [
@@ -335,15 +329,14 @@ def test_an_agreed_upgrade_lapses_and_leaves_the_order_with_its_hosts(hosts, vms
     assert [row["state"] for row in missed_rows(edited)] == ["no-longer-applies"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_size_by_cluster_that_is_installed_already_is_not_ordered():
     finished = assess(short_of_memory(**{"vsphere.cluster_memory": "General: 384"})).advice
     assert sizes_by_cluster(finished) == [[(3, 24, 384)], [(2, 12, 192)]]
     assert (assessment_of(finished).status, upgrades(finished)) == ("met", [])
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("for_site", "memory", "bought"),
     [(512, [512, 512], [(5, 192, 512)]), (320, [384, 320], [(2, 192, 320), (3, 256, 384)])],
@@ -365,9 +358,8 @@ def test_sizes_by_cluster_need_one_figure_for_each_name(text):
     assert [problem.code for problem in loaded.problems] == ["group-sizes"]
 
 
-@pytest.mark.long_repeats(keep_every=9)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(18))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(18), 9))
 def test_every_cluster_consists_of_real_hosts_and_licenses_their_cores(seed):
     draw = Random(seed)
     models = draw.sample([(16, 256), (16, 512), (24, 384), (32, 256), (32, 768)], 2 + seed % 2)
@@ -423,8 +415,7 @@ def with_controllers(hosts):
     return with_site_answers(imported(rvtools_export(rows, [LARGE] * hosts)), site)
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "language", "words"),
     [
@@ -441,7 +432,7 @@ def test_the_row_on_a_new_server_says_why_no_left_over_host_is_used(hosts, langu
     assert words in text if words else "We do not count on" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_resource_loses_the_host_that_has_most_of_it():
     advice = reusing([("Prod", 48, 256), ("Prod", 16, 512), ("Prod", 16, 384)], 12, host_count=3)
     (capacity,) = assessment_of(advice).capacities.values()
@@ -450,7 +441,7 @@ def test_each_resource_loses_the_host_that_has_most_of_it():
     assert 16 * 4 < case.processors.offered <= 2 * 16 * 4
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_small_host_that_joins_a_cluster_does_not_shrink_the_others():
     advice = divided([*WITH_DMZ, MEDIUM, ("DMZ", 12, 288)], {"Prod": 48, "DMZ": 3})
     general = [(1, 12, 192), (2, 24, 256), (1, 28, 320), (3, 32, 384)]
@@ -459,7 +450,7 @@ def test_a_small_host_that_joins_a_cluster_does_not_shrink_the_others():
     assert "One host has 28 cores" in report(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_upgrade_of_hosts_of_several_sizes_does_not_give_them_one_size():
     # the two smaller hosts hold 7 + 9 VMs, and 11 + 11 with 384 GB
     design = replace(reusing([LARGE, MEDIUM, SMALL], 19).design, proposed={})
@@ -468,8 +459,7 @@ def test_an_upgrade_of_hosts_of_several_sizes_does_not_give_them_one_size():
     assert "to 384 GB; the smallest has 256 GB" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_option_that_would_add_a_server_says_so_too():
     advice = assess(with_site_answers(with_controllers(4), {"local_controller": "listed"})).advice
     assert ordered(advice, Kind.SMALL_SERVER) == 0

@@ -57,7 +57,7 @@ def test_both_rows_name_the_larger_size_before_anything_is_ordered():
     assert f"in place of that of No. {upgrade['No.']}" in second["Our recommendation"]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("order", [(UPGRADE, SECOND), (SECOND, UPGRADE)])
 def test_any_order_buys_the_memory_once_and_stays_urgent(order):
     design = clinic(128)
@@ -73,7 +73,7 @@ def test_any_order_buys_the_memory_once_and_stays_urgent(order):
     assert memory_of(choose(design, about(design, CONTROLLERS).id, "withdraw")) == 192
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("installed", "volume", "memory"), [(192, 4000, 256), (256, 2400, 256), (192, 2400, 256)]
 )
@@ -85,19 +85,19 @@ def test_a_second_controller_raises_no_miss(installed, volume, memory):
     assert (memory_of(after), has_miss(after)) == (memory, False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_memory_is_bought_if_the_controller_fits():
     design = clinic(192, controller=4)
     assert row_on(design, CONTROLLERS)["Our recommendation"] == "Run two domain controllers."
     assert memory_of(taken(design, *SECOND)) == 192
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_declined_upgrade_does_not_come_back_with_the_controller():
     assert memory_of(taken(taken(clinic(128), "missed", "accept"), *SECOND)) == 128
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_controller_keeps_the_smaller_upgrade():
     design = taken(clinic(128), CONTROLLERS, "one-controller")
     assert "too small" not in report(assess(design))

@@ -5,18 +5,17 @@ import pytest
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose
 from knowledge.customer_decisions import listing
-from knowledge.customer_decisions.approval.approving import approved
 from knowledge.customer_decisions.log.replies import numbered_decisions, open_decisions
 from knowledge.customer_decisions.summary.findings import findings_of
 from knowledge.text.plan.decision_rows import row_cost
 from knowledge.text.plan.row_options import row_reasons
 from knowledge.text.plan.row_text import text_of_row
 from knowledge.text.plan.rows import finding_rows
-from tests.support.jobs.choosing import about, ordered, taken
+from tests.support.jobs.choosing import about, taken
 from tests.support.jobs.findings import assert_findings_stay
 from tests.support.jobs.plans import after_plan
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 NEW_SITES = """
 schema: 1
@@ -94,7 +93,6 @@ def counts(change):
     ]
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("text", "memory_gb"),
     [(NEW_SITES, 32), (EXISTING_SITES, 256)],
@@ -124,7 +122,6 @@ def test_a_row_does_not_show_the_purchase_of_another_row_that_it_needs():
     assert costs[:2] == ["Memory for 1 host", "depends on other rows"]
 
 
-@pytest.mark.long_sweep
 def test_a_row_adds_the_present_figure_once_a_decision_has_changed_it():
     """On standalone hosts, a replica takes an hour. Once they are a cluster, a restart does."""
     needs_cluster = """
@@ -140,7 +137,6 @@ def test_a_row_adds_the_present_figure_once_a_decision_has_changed_it():
     assert "1 h" not in now
 
 
-@pytest.mark.long_sweep
 def test_a_fix_that_does_without_the_refused_cluster_stands_beside_the_missed_target():
     """An availability group needs no host cluster, so it does not answer the lack of one."""
     advice = assess(parse(STANDALONE_HOSTS).design).advice
@@ -149,7 +145,6 @@ def test_a_fix_that_does_without_the_refused_cluster_stands_beside_the_missed_ta
     assert not any("cannot form a cluster" in problem for problem in problems)
 
 
-@pytest.mark.long_sweep
 def test_unencrypted_replication_stays_decided_when_a_fix_replicates_another_system():
     topic = "replication-in-the-clear"
     design = taken(design_from(EXISTING_SITES, 256), topic, "unencrypted")
@@ -159,33 +154,9 @@ def test_unencrypted_replication_stays_decided_when_a_fix_replicates_another_sys
     assert (row.is_made, row.number, row.id) == (True, kept.number, kept.id)
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     "shown", ["", "shown: {refused-00000000: {number: 1, topic: guest_layer, workloads: [Orders]}}"]
 )
 def test_a_refused_guest_cluster_keeps_its_words_whatever_its_number(shown):
     design = parse(OLD_GUEST_CLUSTER.replace("SHOWN", shown)).design
     assert_findings_stay(assess(design).advice, after_plan(design).advice)
-
-
-NEAR_SITES = """
-schema: 1
-as_of: 2027-01-08
-sites: [{name: Main, host_release: 2025}, {name: Far, role: dr, host_release: 2025}]
-links: [{between: [Main, Far], connected: yes, round_trip: up-to-5}]
-workloads:
-- {name: Orders, site: Main, product: sql-server, deployment: fci, processors: 2, memory: 8,
-   disk_gb: 90, survive: {host: no}, guest_storage: {virtual-fibre-channel: yes}}
-- {name: Domain, site: Main, product: ad-domain-controller, processors: 2, memory: 8, disk_gb: 90}
-"""
-
-
-@pytest.mark.long_sweep
-def test_a_copy_that_becomes_synchronous_after_signing_gets_the_link_that_its_writes_need():
-    """The replication between domain controllers is not synchronous, so it holds no slow link."""
-    design = parse(NEAR_SITES).design
-    plain = taken(design, "combined-clustering", "hosts-only")
-    signed = approved(assess(plain).advice, "1.0", "2027-01-08")
-    back = taken(signed, "combined-clustering", "two-layers")
-    assert ordered(signed, "line", "Main") < 1000
-    assert ordered(back, "line", "Main") == ordered(design, "line", "Main") == 1000

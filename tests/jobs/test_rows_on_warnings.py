@@ -81,7 +81,7 @@ def test_a_new_design_gets_no_row_because_its_build_makes_the_setting():
     assert rows_of(estate(SAVED | {"standing": "no"}, MAIL)) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload", "warning"),
     [
@@ -101,7 +101,7 @@ def test_a_met_design_still_leads_with_what_needs_action_now(site, workload, war
         assert phrase("findings.priority.act-now", language) in report(result, language)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_that_also_rests_on_a_default_asks_for_a_check_and_is_told_once():
     text = report(assess(estate({}, APP | {"second_copy.data": "pass-through"})))
 
@@ -109,14 +109,14 @@ def test_a_row_that_also_rests_on_a_default_asks_for_a_check_and_is_told_once():
     assert text.count("Host-level backup does not include pass-through disks") == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_warnings_with_one_cause_share_a_row():
     [row] = rows_of(estate({"machine_backup": "server-backup"}, DATABASE))
 
     assert len(row.decision.findings) > 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_agreeing_plans_the_setting_until_it_is_done_and_can_be_withdrawn():
     design = estate(SAVED, MAIL)
     key = rows_of(design)[0].id
@@ -133,7 +133,7 @@ def test_agreeing_plans_the_setting_until_it_is_done_and_can_be_withdrawn():
     assert choose(agreed, key, "withdraw").site("Main") == design.site("Main")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_work_without_a_setting_is_a_task_and_is_done_once_the_warning_has_gone():
     design = estate({}, TPM)
     agreed = choose(design, rows_of(design)[0].id, "agree")
@@ -144,7 +144,7 @@ def test_work_without_a_setting_is_a_task_and_is_done_once_the_warning_has_gone(
     assert [row.progress for row in rows_of(corrected)] == ["done"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_declined_row_holds_for_fewer_systems_and_is_asked_again_for_more():
     design = estate({}, TPM, TPM | {"name": "Pay"}, APP | {"name": "Web"})
     declined = choose(design, rows_of(design)[0].id, "accept")
@@ -155,7 +155,7 @@ def test_a_declined_row_holds_for_fewer_systems_and_is_asked_again_for_more():
     assert [row.progress for row in rows_of(more)] == ["superseded", "open"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_version_that_was_signed_without_the_row_is_reassessed():
     signed = approved(assess(estate({}, TPM)).advice, "1.0", DATE)
     seen = tuple(each for each in signed.signed[0].decided if "warning-" not in each[0])
@@ -205,13 +205,13 @@ def is_told(design, warning):
     )
 
 
-@pytest.mark.long_sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entity", "workload"),
     [
-        pytest.param("workload", APP, marks=pytest.mark.sweep),
-        *(pytest.param("site", each, marks=pytest.mark.slow) for each in (APP, MAIL, DATABASE)),
-        *(pytest.param("workload", each, marks=pytest.mark.slow) for each in (MAIL, DATABASE)),
+        pytest.param("workload", APP, marks=pytest.mark.slow),
+        *(pytest.param("site", each, marks=pytest.mark.release) for each in (APP, MAIL, DATABASE)),
+        *(pytest.param("workload", each, marks=pytest.mark.release) for each in (MAIL, DATABASE)),
     ],
 )
 def test_no_single_answer_raises_a_warning_that_has_no_row(entity, workload):

@@ -1,7 +1,5 @@
 """Signing changes only the approval, and the signed proposal stays while the design does."""
 
-import random
-import re
 from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
@@ -10,7 +8,6 @@ import pytest
 
 from documents.report import report
 from facts.design import Entity
-from facts.design_file import load, parse, write
 from facts.sections.own_words import CustomerInput
 from hyperv_ha_advisor import assess
 from knowledge.customer_decisions.approval.approving import approved
@@ -19,11 +16,10 @@ from knowledge.customer_decisions.minutes.options import options_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.planning.build import blueprint_of
 from knowledge.reasoning.advisor import advise
-from knowledge.search.comparison.signing import signed
 from knowledge.search.proposals.decided.holding import decided_answers
 from knowledge.search.proposals.open_points import with_proposed_answers
 from knowledge.search.proposals.signed_proposal import signed_proposal
-from knowledge.search.proposals.variants import proposal_of, taken
+from knowledge.search.proposals.variants import proposal_of
 from knowledge.text.plan.minutes import design_with_choice, design_with_plan
 from screens.session.design_edits import (
     WHOLE,
@@ -33,85 +29,17 @@ from screens.session.design_edits import (
 )
 from tests.support.jobs.choosing import taken as decided
 from tests.support.jobs.plans import faulty
-from tests.support.jobs.signing import APPS, MAIN, signed_and_reopened
-from tests.support.jobs.starts import FOLDER, design_with_random_answers, stored_design
+from tests.support.jobs.signing import APPS, MAIN, as_signed_by_1_6, signed_and_reopened
+from tests.support.jobs.starts import stored_design
 from tests.support.jobs.step_checks import (
     assert_only_signed,
-    assert_same_result,
     assert_way_back,
     fresh_advice,
 )
-from tests.support.screens.screen_driver import EXAMPLES, example
-
-PROPOSED_SINCE_1_7 = {
-    *("replication_encryption", "existing.witness_device", "offsite.new_store", "offsite.new_line"),
-    *("sql_edition", "backup.method", "shared_data_backup", "restore.back_to"),
-    "offsite.controller",
-}
+from tests.support.screens.screen_driver import example
 
 
-def as_signed_by_1_6(design):
-    """That release recorded no proposals, and its users had to state the newer ones themselves."""
-    newer = {
-        entity: {key: answers[key] for key in answers.keys() & PROPOSED_SINCE_1_7}
-        for entity, answers in signed_proposal(design).items()
-    }
-    design = taken(replace(design, proposed=newer))
-    return replace(
-        design, signed=tuple(replace(one, proposed=(), advisor_version="") for one in design.signed)
-    )
-
-
-def assert_recognised_with_either_signature(design):
-    old, new = (
-        replace(own, proposed=signed_proposal(own), signed=())
-        for own in (as_signed_by_1_6(design), design)
-    )
-    assert old.proposed is not None
-    old, new = taken(old), taken(new)
-    # That release knew one way to leave vSphere, and its signatures keep it.
-    as_then = (
-        replace(site, answers={"vsphere.method": "vmm", **site.answers})
-        if site.answers.get("vsphere.leaving") == "yes"
-        else site
-        for site in new.sites
-    )
-    assert old == replace(new, sites=tuple(as_then))
-
-
-def chapters_2_to_5(advice):
-    """Without the mark of approval, and without what an option that was not taken would buy.
-
-    That is measured against the signed hardware, which a later choice keeps.
-    """
-    text = report(advice, "en").replace(", not covered by this approval", "")
-    text = re.sub(
-        r"(?m)^(- (?:Alternative|Not chosen): .*?) (?:To buy:|This saves) .*", r"\1", text
-    )
-    return text[text.index("\n## 2") : text.index("\n## 6")]
-
-
-def cases(paths, mark):
-    return [pytest.param(path, id=path.stem, marks=mark) for path in sorted(paths)]
-
-
-@pytest.mark.long_sweep
-@pytest.mark.parametrize(
-    "path",
-    [
-        *cases(FOLDER.glob("signing-*.yaml"), pytest.mark.sweep),
-        *cases([*EXAMPLES, *(FOLDER.parent / "ordinary").glob("*.yaml")], pytest.mark.slow),
-    ],
-)
-def test_signing_leaves_chapters_2_to_5_unchanged(path):
-    before = fresh_advice(load(path).design)
-    after = fresh_advice(parse(write(approved(before, "1.0", before.as_of))).design)
-    assert chapters_2_to_5(after) == chapters_2_to_5(before)
-    # The design as built, in which two near sites may be one.
-    assert_recognised_with_either_signature(replace(after.design, proposed={}))
-
-
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_repository_that_is_agreed_after_signing_comes_with_its_off_site_copy():
     unsigned = example("sized-small-firm-2025")
     before, after = (
@@ -122,15 +50,14 @@ def test_a_repository_that_is_agreed_after_signing_comes_with_its_off_site_copy(
     assert after == before
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_second_signature_changes_only_the_approval():
     first = signed_and_reopened(fresh_advice(stored_design("accepted-then-rename")))
     grown = with_answers_at_place(first, APPS, {"instances": 40})
     assert_only_signed(grown, signed_and_reopened(fresh_advice(grown), "2.0"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "sites"),
     [
@@ -151,14 +78,6 @@ def test_a_fix_for_two_sites_outlasts_signing_and_can_be_chosen_back(replacement
     assert_way_back(after, refusal, fix)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(60))
-def test_any_signed_design_is_recognised_as_unchanged(seed):
-    before = fresh_advice(design_with_random_answers(random.Random(seed), 12))
-    assert_recognised_with_either_signature(signed(before, "1.0", before.as_of))
-    assert_same_result(before, fresh_advice(approved(before, "1.0", before.as_of)), "signing")
-
-
 @pytest.fixture(scope="module")
 def signed_under_other_knowledge():
     """A signed design with five recovery hosts, far more than today's knowledge proposes."""
@@ -175,8 +94,7 @@ def design(request, signed_under_other_knowledge):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_signed_proposal_stays_under_newer_knowledge_until_another_is_taken(design):
     advice = fresh_advice(design)
     assert [cluster.hosts for cluster in blueprint_of(advice).clusters_at("Depot")] == [5]
@@ -231,8 +149,7 @@ def test_a_deleted_answer_does_not_come_back_as_a_proposal(signed_under_other_kn
     assert signed_proposal(edited) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_recovery_host_can_be_chosen_back_although_prices_favour_the_cluster():
     design = signed_and_reopened(fresh_advice(stored_design("target-out-of-reach")))
     # Only a lone recovery host is ordered with 1 Gbps equipment.

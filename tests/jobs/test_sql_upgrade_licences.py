@@ -31,7 +31,7 @@ def cores(result):
     return sum(item.count for item in items if item.kind is Kind.SQL_LICENCE)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_plan_orders_the_licences_of_its_upgrade_and_signing_keeps_them():
     before = assessed([{"product_release": 2012, "guest_system": 2016}])
     after = assess(design_with_plan(before.advice))

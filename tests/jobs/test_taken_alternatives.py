@@ -17,7 +17,7 @@ from knowledge.text.plan.option_effects import unsolved_part_sentence
 from tests.support.jobs.choosing import about, listed, ordered, ordinary_design, taken
 from tests.support.outputs.rationale import chapter, explanations, findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 STANDALONE = """
 schema: 1
@@ -32,7 +32,6 @@ workloads:
 NO_METHOD = "We found no method"
 
 
-@pytest.mark.long_sweep
 def test_the_alternative_to_one_cluster_relaxes_the_target_of_both_systems():
     design = parse(STANDALONE).design
     (decision,) = listed(design, "missed")
@@ -52,7 +51,6 @@ def test_a_fix_for_one_of_two_systems_names_the_other():
     assert not unsolved_part_sentence(advice, decision, decision.best_fix.after, "en")
 
 
-@pytest.mark.long_sweep
 def test_only_a_target_that_we_advised_to_relax_is_said_to_be_out_of_reach():
     within_reach = taken(parse(STANDALONE).design, "missed", "concede")
     row = findings(report(assess(within_reach)))[0]
@@ -63,9 +61,9 @@ def test_only_a_target_that_we_advised_to_relax_is_said_to_be_out_of_reach():
     assert NO_METHOD in findings(report(assess(beyond_reach)))[0]["Issue"]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))]
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.release) for seed in range(1, 12))]
 )
 def test_an_alternative_meets_what_our_fix_meets_or_says_otherwise(seed):
     design = ordinary_design(random.Random(seed))
@@ -99,7 +97,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 def test_a_chosen_fix_is_not_also_listed_as_the_one_that_was_not_chosen():
     chosen = taken(parse(GUEST_CLUSTER).design, "missed", "cure-2")
     assert findings(report(assess(chosen)))[0]["Decision"].startswith("Instead")
@@ -121,7 +118,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 def test_the_issue_stays_when_a_host_is_added_to_a_number_that_we_had_proposed():
     design = parse(REUSED_HOSTS).design
     was, now = (
@@ -144,7 +140,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 def test_a_relaxed_rto_is_given_with_the_one_that_it_replaces():
     design = parse(ONE_SITE).design
     for version in (design, taken(design, "limit-under-restart", "allow-restart")):
@@ -230,7 +225,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 def test_a_recommendation_to_add_a_site_names_all_replicas_but_not_the_site():
     result = assess(parse(REPLICAS_WITHOUT_SECOND_SITE).design)
     assert (
@@ -255,7 +249,6 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
 def test_memory_is_sized_for_the_host_that_a_later_change_adds():
     design = parse(TWO_ROOMS).design
     # Two hosts are left in a room, and hold 2 x 64 + 13 x 16 = 336 GB with room for the largest VM.
@@ -264,7 +257,6 @@ def test_memory_is_sized_for_the_host_that_a_later_change_adds():
     assert not [*needless_fixes(assess(design_with_plan(assess(design).advice)).advice)]
 
 
-@pytest.mark.long_sweep
 def test_memory_for_vms_that_can_then_be_kept_apart_is_not_called_too_much_once_agreed():
     text = TWO_ROOMS.replace("900, survive: {site: yes}", "900, instances: 2")
     text = text.replace("workloads:", "- {name: Colo, role: dr, host_release: 2022}\nworkloads:")
@@ -274,7 +266,6 @@ def test_memory_for_vms_that_can_then_be_kept_apart_is_not_called_too_much_once_
     assert row["Decision"] == "Agreed, not yet done"
 
 
-@pytest.mark.long_sweep
 def test_a_disk_witness_is_said_to_need_no_purchase():
     text = SMALL_CLUSTER.replace("volume_gb: 9000", "volume_gb: 9000, wishes: {witness: nothing}")
     decisions = assess(parse(text).design).to_dict()["customer_decisions"]

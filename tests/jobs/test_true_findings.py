@@ -52,7 +52,7 @@ def applied(design):
     return result
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_of_two_refusals_at_one_site_one_can_be_mended_and_the_other_accepted():
     faults = "witness: {azure: yes}, wishes: {witness: nothing}, machine_backup: checkpoints"
     design = design_of(f"{ON_POOL}, {faults}")
@@ -68,8 +68,7 @@ def test_of_two_refusals_at_one_site_one_can_be_mended_and_the_other_accepted():
     assert result.advice.design.site("Mill").answers["machine_backup"] == "checkpoints"
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("backup", ["", ", offsite: {backup: no}"])
 def test_a_lone_site_that_can_wait_gets_an_offsite_backup(backup):
     workload = f"{APP}, survive: {{site: yes}}, disaster: {{outage: 7 d, loss: 2 d}}"
@@ -80,8 +79,7 @@ def test_a_lone_site_that_can_wait_gets_an_offsite_backup(backup):
     assert [*blueprint.sites] == ["Mill"]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("targets", ["outage: 7 d, loss: 1 h", "outage: 8 h, loss: 2 d"])
 def test_no_restore_is_recommended_for_a_target_of_hours(targets):
     workload = f"{APP}, survive: {{site: yes}}, disaster: {{{targets}}}"
@@ -90,8 +88,7 @@ def test_no_restore_is_recommended_for_a_target_of_hours(targets):
     assert app.copy or app.offsite.is_in_azure
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_site_that_can_wait_gets_no_replica_beside_the_backup_that_we_advise_anyway():
     workload = f"{APP}, survive: {{site: yes}}, disaster: {{outage: 7 d, loss: 2 d}}"
     design = design_of("host_release: 2025, offsite: {backup: no}", workload)
@@ -104,8 +101,7 @@ def test_a_new_site_that_can_wait_gets_no_replica_beside_the_backup_that_we_advi
     assert other.after.design.site("Mill").answers["offsite.backup"] == "no"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exchange_gets_a_dag_member_rather_than_a_restore_that_cannot_be_judged():
     mail = (
         f"name: Mail, product: exchange, {SIZE}, survive: {{site: yes}}, "
@@ -118,7 +114,7 @@ def test_exchange_gets_a_dag_member_rather_than_a_restore_that_cannot_be_judged(
     assert "no longer be protected" not in summary_chapter(result)  # the host cluster stays
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("disk_gb", "needs_proof"), [(3000, False), (14000, True)])
 def test_a_restore_beyond_1000_mb_a_second_has_to_be_proved(disk_gb, needs_proof):
     files = (
@@ -132,7 +128,7 @@ def test_a_restore_beyond_1000_mb_a_second_has_to_be_proved(disk_gb, needs_proof
     assert ("timed restore" in row.change) == needs_proof
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_witness_share_that_has_to_move_is_not_called_existing():
     site = f"{ON_POOL}, witness: {{share: same-cluster}}, wishes: {{witness: file-share}}"
     result = applied(design_of(site))
@@ -146,8 +142,7 @@ def test_a_witness_share_that_has_to_move_is_not_called_existing():
     assert "existing" not in row
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_opening_counts_replicated_vms_as_the_order_does():
     controller = f"name: AD, product: ad-domain-controller, {SIZE}"
     app = f"{APP}, survive: {{site: yes}}, wishes: {{second_copy: azure-site-recovery}}"
@@ -158,7 +153,7 @@ def test_the_opening_counts_replicated_vms_as_the_order_does():
     assert re.findall(r"Site Recovery for (\d+) VM", text) == [told]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_opening_does_not_say_that_the_stand_in_for_a_refused_copy_runs():
     files = (
         f"name: Files, product: file-server, {SIZE}, survive: {{site: yes}}, "
@@ -171,7 +166,7 @@ def test_the_opening_does_not_say_that_the_stand_in_for_a_refused_copy_runs():
     assert "Replication to Colo covers" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_stays_when_its_fix_spares_a_proposed_host():
     files = f"name: Files, product: file-server, {SIZE}, disaster: {{loss: 1 min, outage: 4 h}}"
     result = applied(design_of("role: dr, host_release: 2025", files))
@@ -185,7 +180,7 @@ def test_an_existing_cloud_witness_shows_that_azure_is_reachable():
         assert assess(design_of(site)).assessment.blueprint.obstacles
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "is_assumed"),
     [
@@ -199,13 +194,13 @@ def test_hosts_or_storage_that_nobody_has_described_are_called_assumed(site, is_
     assert ("so we assume" in text, "We assessed" in text) == (is_assumed, not is_assumed)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_unknown_backup_is_not_assumed_to_be_none():
     text = report(assess(design_of(f"{ON_ARRAY}, machine_backup: unknown")), "en")
     assert re.findall(r"No backup is planned( \(\w+)?", text) == [" (possible"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_accepted_single_path_is_told_by_its_row_and_not_by_the_opening():
     paths = "iscsi: yes}, networks: {iscsi-host: {redundancy: single-nic}"
     design = design_of(ON_ARRAY.replace("fc-san: yes", paths))
@@ -224,7 +219,7 @@ def test_two_domain_controllers_are_not_assumed_to_do_without_replication():
     assert assumed_for(design_of(ON_ARRAY, controllers, files), "deployment") == {"Files"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("owned", "names"), [("", {"Mill"}), (", existing: {storage: no}", set())])
 def test_that_there_is_no_storage_is_assumed_only_until_the_user_says_so(owned, names):
     assert assumed_for(design_of(f"host_release: 2025{owned}"), "shared_storage.") == names
@@ -239,8 +234,7 @@ def assumed_for(design, question):
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_dropping_a_requested_guest_cluster_plans_no_change_to_a_standalone_server():
     database = (
         "name: Orders, product: sql-server, wishes: {guest_layer: guest-cluster}, "
@@ -254,8 +248,7 @@ def test_dropping_a_requested_guest_cluster_plans_no_change_to_a_standalone_serv
     assert opening(result).startswith("**This design meets all specified requirements.**")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_second_exchange_server_and_the_alternate_witness_have_their_reasons():
     mail = (
         f"name: Mail, product: exchange, {SIZE}, tolerated: {{outage: 4 h}}, "
@@ -267,8 +260,7 @@ def test_the_second_exchange_server_and_the_alternate_witness_have_their_reasons
     assert "an alternate witness at Colo" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_size_for_a_lighter_load_follows_the_change_that_lightens_it():
     """Only the RPO of 0 gives Drawings a second file server, whose disks need room."""
     design = parse("""
@@ -300,7 +292,7 @@ def test_a_size_for_a_lighter_load_follows_the_change_that_lightens_it():
     assert all(row.status.is_met for row in alone.rows if row.measure == "disk")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_is_not_blamed_for_what_it_brings_to_light():
     """Without a witness the cluster stops, which hides the lack of memory and the lone array."""
     site = f"{HOSTS}, host_count: 2, volume_gb: 8000, shared_storage: {{iscsi: yes}}"
@@ -318,7 +310,7 @@ def test_a_fix_is_not_blamed_for_what_it_brings_to_light():
         assert not any(isinstance(line.about.risk.cause, SinglePoint) for line in preview.risks)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("memory_gb", [200, 16])
 def test_a_new_single_point_is_told_even_if_another_site_lacks_room(memory_gb):
     """Two hosts of 256 GB have no room for both VMs of 200 GB after a failure."""
@@ -335,8 +327,7 @@ def test_a_new_single_point_is_told_even_if_another_site_lacks_room(memory_gb):
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_proposals_an_option_has_only_its_own_effect():
     design = design_of(
         "host_release: 2022, host_count: 2, witness: {two_places: yes},"

@@ -20,10 +20,10 @@ from knowledge.text.plan.minutes import design_with_plan
 from knowledge.text.search.methods import method_row_texts
 from knowledge.text.sentences import first_sentence
 from screens.session.design_edits import Place, with_answers_at_place
-from tests.support.jobs.starts import FOLDER, stored_design
+from tests.support.jobs.starts import stored_design
 from tests.support.jobs.step_checks import assert_dialog_has_changed_risks, fresh_advice
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 MAIL = """
 schema: 1
 sites: [{name: Main, host_release: 2025}, {name: DR, role: dr, host_release: 2025}]
@@ -57,19 +57,6 @@ def test_a_discouraged_method_says_first_what_speaks_against_it():
     row = rows_of(parse(MAIL).design, "Mail")["host-cluster"]
     assert method_rating(row) is Rating.DISCOURAGED
     assert "would take over" in reason_in_closed_row(row)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("path", sorted(FOLDER.parent.glob("*/*.yaml")), ids=lambda path: path.stem)
-def test_no_discouraged_method_begins_with_its_merit(path):
-    advice = fresh_advice(parse(path.read_bytes()).design)
-    for workload in advice.design.workloads[:4]:
-        table = method_table(advice, workload.name, "New")
-        for row in (*table.ranked_methods(Event.HOST), *table.ranked_methods(Event.SITE)):
-            if method_rating(row) is Rating.DISCOURAGED:
-                reason = reason_in_closed_row(row)
-                assert reason
-                assert not reason.startswith(("Meets", "No requirement")), row.id
 
 
 @pytest.mark.parametrize("stem", ["accepted-then-rename", "signing-changes-rivals"])
@@ -130,7 +117,6 @@ def test_a_cluster_that_survives_no_host_failure_keeps_its_other_single_points(s
     assert parts_at_risk(faulty) == parts_at_risk(fresh_advice(sound)) == expected
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize("deployment", ["fci", "ag"])
 def test_the_quorum_of_a_guest_cluster_names_its_member_at_the_other_site(deployment):
     design = parse(f"""
@@ -149,7 +135,6 @@ def test_the_quorum_of_a_guest_cluster_names_its_member_at_the_other_site(deploy
     assert "1 more node at DR, without a vote" in row
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("sizes", ["", ", memory: 4", ", processors: 8, memory: 64, disk_gb: 900"])
 def test_a_guest_cluster_goes_with_its_second_node_and_is_not_refused_for_lack_of_it(sizes):
     text = """

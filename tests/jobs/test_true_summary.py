@@ -15,7 +15,7 @@ from knowledge.text.plan.rows import finding_rows
 from tests.support.jobs.findings import assert_findings_stay
 from tests.support.jobs.plans import reopened
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 DESIGNS = Path(__file__).parents[1] / "support/designs/true_statements"
 
@@ -81,7 +81,6 @@ def test_mirrored_arrays_are_no_single_point_but_one_array_is(two_rooms):
     assert "storage" in {point.part for point in points}
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("language", "option"),
     [("en", "two spare hosts (N+2)."), ("ja", "予備のホストを 2 台確保する (N+2)。")],

@@ -109,7 +109,7 @@ def test_no_memory_is_ordered_for_a_host_that_has_more(layout, planned, upgraded
     assert [item.count for item in items if item.kind is Kind.UPGRADE] == [upgraded]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(24))
 def test_each_host_is_licensed_for_the_most_vms_that_it_runs(seed):
     """In a cluster, every subset of the VMs is tried on every host."""
@@ -136,8 +136,7 @@ def test_each_host_is_licensed_for_the_most_vms_that_it_runs(seed):
     assert windows_licences_needed(blueprint, cluster).total_core_licences("standard") == expected
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stem", "texts"),
     [
@@ -156,7 +155,7 @@ def test_a_corrected_signed_count_is_explained_and_marked(stem, texts):
     assert [part for part in [*texts, "reassessed since its approval"] if part not in text] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_shortage_of_hosts_that_count_as_the_smallest_says_at_least():
     advice = assess(load(RELEASED / "two-sizes-two-buildings.signed.yaml")).advice
     text = report(advice, "en")
@@ -165,7 +164,7 @@ def test_a_shortage_of_hosts_that_count_as_the_smallest_says_at_least():
     assert "使用可能 464 GB 以上" in report(advice, "ja")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("layout", "more"), [(CLUSTER, ", host_release: 2025"), (BUILDINGS, "")])
 def test_a_step_on_all_hosts_adds_memory_to_the_smaller_ones_only(layout, more):
     advice = advice_for(f"{layout}, {FOUR}, planned: {{host_installed_memory: 384{more}}}", [16])
@@ -174,7 +173,7 @@ def test_a_step_on_all_hosts_adds_memory_to_the_smaller_ones_only(layout, more):
     assert "the next: HV-01, HV-02, HV-03, HV-04." in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signed_datacenter_stays_although_standard_would_cost_less():
     text = (RELEASED / "two-sizes-cluster.signed.yaml").read_text(encoding="utf-8")
     design = parse(text.replace("standard/ Main: 192", "datacenter/ Main: 48")).design

@@ -77,8 +77,7 @@ def test_another_method_for_the_same_replicas_needs_no_licence():
     assert licences(parse(text.replace(today, planned)).design, "Branch") == 0
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_a_choice_orders_the_rise_in_the_licences_that_a_site_needs(seed):
     """A site that owns no licences shows how many it needs in all."""

@@ -51,8 +51,7 @@ def with_remark(advice, remark):
     return advice_with_own_words(advice, words)
 
 
-@pytest.mark.sweep
-@pytest.mark.long_sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", [HEALTH_CHECK, "no-second-site", "near-sites"])
 def test_titles_and_remarks_start_no_search(stem):
     advice, _ = read_in_full(faulty(stem))
@@ -67,8 +66,7 @@ def test_titles_and_remarks_start_no_search(stem):
     assert report(advice, "en") == report(reopened(stated_design(advice)).advice, "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", ["no-second-site", "files-without-loss"])
 def test_what_is_taken_after_typing_a_title_keeps_the_title(stem):
     advice, _ = read_in_full(faulty(stem))
@@ -89,8 +87,7 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_title_typed_between_deciding_and_signing_is_no_part_of_a_change():
     advice, _ = read_in_full(design_with_plan(assess(parse(REQUESTED_CLUSTER).design).advice))
     heir = advice_with_title_block(advice, titled(stated_design(advice)))
@@ -99,7 +96,7 @@ def test_a_title_typed_between_deciding_and_signing_is_no_part_of_a_change():
     assert shown == report(reopened(design).advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_check_tells_a_refusal_without_searching_for_its_fix():
     exchange = "product: exchange, wishes: {second_copy: hyper-v-replica},"
     text = REQUESTED_CLUSTER.replace(", wishes: {guest_layer: guest-cluster}", "")
@@ -110,8 +107,7 @@ def test_check_tells_a_refusal_without_searching_for_its_fix():
     assert "Hyper-V Replica" in told[0]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_choose_does_not_repeat_the_search_of_assess():
     design = faulty("no-second-site")
     step = plan_of(assess(design).advice).steps[0]
@@ -120,7 +116,7 @@ def test_choose_does_not_repeat_the_search_of_assess():
     assert chosen == choose(replace(design), step.id, "accept")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_latest_assessment_is_dropped_with_its_design():
     design = replace(faulty(HEALTH_CHECK))
     advice = weakref.ref(assess(design).advice)
@@ -135,8 +131,7 @@ def test_another_answer_is_no_title():
     assert advice_with_title_block(advice, titled(changed)) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_page_keeps_its_plan_when_the_customer_is_named():
     at = opened("en", faulty(HEALTH_CHECK), "hand-over", answers=False, parts=["cover"])
     plan = plan_of(at.session_state["advice"])
@@ -146,15 +141,14 @@ def test_the_page_keeps_its_plan_when_the_customer_is_named():
     assert plan_of(at.session_state["advice"]) is plan
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "places"),
     [
         ("factory", [0, -1]),
         (HEALTH_CHECK, [2, 0]),
-        pytest.param(4, [0, 0], marks=pytest.mark.slow),
-        pytest.param("office", [2, 0, -1], marks=pytest.mark.slow),
+        pytest.param(4, [0, 0], marks=pytest.mark.release),
+        pytest.param("office", [2, 0, -1], marks=pytest.mark.release),
     ],
 )
 def test_accepting_a_miss_starts_from_the_known_fixes(source, places):
@@ -171,8 +165,7 @@ def test_accepting_a_miss_starts_from_the_known_fixes(source, places):
     assert report(advice, "en") == report(reopened(design).advice, "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_taken_fixes_add_no_search_to_the_next_report():
     design = faulty("factory")
     advice, at_first = read_in_full(design)
@@ -183,8 +176,7 @@ def test_taken_fixes_add_no_search_to_the_next_report():
     assert read_in_full(design)[1] <= at_first + 3 * 3
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_effect_of_a_step_does_not_repeat_the_purchases_of_earlier_ones():
     advice = assess(faulty("factory")).advice
     memory, *_, relaxing = (
@@ -209,8 +201,7 @@ def with_first_fix_taken(design):
     return assess(choose(design, first.id, "cure")).advice, first.id
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_declining_a_row_starts_no_search():
     advice = assess(faulty(HEALTH_CHECK)).advice
     steps = plan_of(advice).steps
@@ -222,8 +213,7 @@ def test_declining_a_row_starts_no_search():
         assert trials < len(steps)  # each later step is tried without the declined one
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", [HEALTH_CHECK, "factory", "office"])
 def test_marking_work_as_done_searches_only_the_rows_of_the_same_site(stem):
     advice, taken = with_first_fix_taken(faulty(stem))

@@ -46,8 +46,7 @@ def told(design: Design) -> bytes:
     return json.dumps(as_data(advise(design, AS_OF)), ensure_ascii=False).encode()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_sixteen_at_once_are_told_what_each_alone_is_told() -> None:
     designs = [random_design(seed, workloads=3) for seed in range(100, 100 + THREADS)]
     alone = []
@@ -139,7 +138,7 @@ def test_an_engine_that_failed_never_comes_back(monkeypatch: pytest.MonkeyPatch)
     assert len(set(map(id, watched.ran))) == 1
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("stage", list(Stage))
 def test_what_the_rules_cannot_tell_apart_has_the_same_consequences(stage: Stage) -> None:
     """A run is remembered for the conditions met, not for the values that met them."""
@@ -190,7 +189,7 @@ def test_a_thing_is_made_once_however_many_ask() -> None:
     assert slow() == [0, 1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_warming_up_beside_the_first_advice_changes_nothing() -> None:
     design = random_design(7, workloads=3)
     expected = told(design)
@@ -228,8 +227,7 @@ def named(design: Design, mark: str) -> Design:
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.usefixtures("nothing_weighed")
 def test_two_sessions_in_turn_share_nothing() -> None:
     design = example("reference-design-2022")
@@ -301,8 +299,7 @@ def marked() -> list[str]:
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.usefixtures("nothing_weighed")
 def test_nothing_of_a_session_is_left_in_any_module() -> None:
     import_module("screens.streamlit_support.allowed_hosts")  # it uses what Streamlit uses, too
@@ -317,8 +314,7 @@ def test_nothing_of_a_session_is_left_in_any_module() -> None:
     assert marked() == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_name_left_behind_would_be_found() -> None:
     from knowledge.reasoning.inference import subject_builder as subjects
     from knowledge.reasoning.inference import workload_traits as traits

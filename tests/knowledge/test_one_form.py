@@ -29,7 +29,7 @@ BEHIND, LINUX, SPLIT = "recovery-host-left-behind", "linux-in-list", "split-cont
 ALONE = "deployment: standalone, instances: 1"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "edits", "status"),
     [
@@ -60,7 +60,7 @@ def test_status(name, edits, status):
         assert {own.kind for own in briefing_of(advice).conditions} <= {"planned"}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "words"), [("en", "what was tested"), ("ja", "測定時とは")])
 def test_a_measurement_that_a_plan_voids_is_named_as_unused(language, words):
     assert words in report(advice_on(TIMED), language)
@@ -79,7 +79,7 @@ def test_a_plan_upgrades_only_what_it_names():
     assert releases(guests) == ("2016", today[1])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_planned_release_has_the_steps_of_an_upgrade():
     planned = advice_on(RELEASE, {"2012R2": "2016"})
     moved = advice_on(RELEASE, {"2012R2, planned: {host_release: 2025}": "2016, upgrade_to: 2025"})
@@ -126,8 +126,7 @@ def with_answers(owner, answers):
     return replace(owner, answers={**owner.answers, **answers})
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "limits"),
     [
@@ -147,7 +146,7 @@ def test_two_workloads_of_controllers_get_the_order_of_one(site, limits):
 
 SIZES = {"processors": 4, "memory": 16, "disk_gb": 200}
 HOSTS = {"host_release": "2022", "host_count": 3, "host_cores": 24, "shared_storage.fc-san": "yes"}
-SEEDS = [*range(12), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(12, 60))]
+SEEDS = [*range(12), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(12, 60))]
 
 
 def draw_value(random, question):
@@ -196,7 +195,7 @@ def as_list(workload):
     return replace(workload, answers=answers, machines=machines)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "question", list(filter(can_have_planned_value, all_questions())), ids=lambda item: item.id
 )
@@ -217,7 +216,7 @@ def test_a_planned_value_is_judged_as_that_value_stated(question):
     assert rows_with(design, entity, with_planned_values_added(owner, change)) == stated
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_column_is_judged_as_the_answer_of_the_workload(seed):
     random, bank = Random(seed), by_id("workload")
@@ -234,7 +233,7 @@ def test_a_column_is_judged_as_the_answer_of_the_workload(seed):
         assert rows_with(design, "workload", one) == rows_with(design, "workload", other)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_installed_memory_is_judged_as_the_memory_that_it_leaves(seed):
     random = Random(seed)

@@ -44,8 +44,7 @@ def test_only_results_that_outlast_a_change_are_inherited(advice, change):
     assert (lasting_list(heir) is lasting) == (change is ChangeOfWords.TEXT)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("reports_first", [False, True])
 def test_an_unknown_name_and_a_report_do_not_disturb_each_other(reports_first):
     result = assess(load(ROOT / "examples/health-check-2022.yaml"))

@@ -10,7 +10,7 @@ from hyperv_ha_advisor import assess, choose, load
 from knowledge.text.plan.row_sentences import plain_text
 from knowledge.text.plan.row_text import rows_in_words
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 @cache

@@ -18,7 +18,7 @@ from tests.support.long_proofs import groups
 from tests.support.screens.screen_driver import asking, example, key, opened
 from tests.support.screens.widget_keys import key_of_place
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 AS_OF = "2026-11-22"
@@ -63,7 +63,7 @@ def test_variants_drill_and_drawing_are_those_of_a_fresh_start(group):
             before = after
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_of_many_workloads_the_next_question_is_found_on_demand():
     design = with_copies_of_workload(example("two-workgroup-hosts-2022"), "LOGISTICS", 310)
     at = opened("en", design, "overview")

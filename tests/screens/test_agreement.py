@@ -33,7 +33,7 @@ from tests.support.screens.screen_driver import (
     text_in,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SEEDS = range(12)
@@ -92,7 +92,7 @@ def test_the_seeds_meet_every_method():
     )
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @each("seed", SEEDS)
 def test_each_system_is_in_one_row_whose_ways_figures_and_marks_hold(seed):
     for language in LANGUAGES:
@@ -151,7 +151,7 @@ def test_a_restore_that_needs_new_hosts_is_never_green(language, survives, stand
     assert f"| {mark} |" in plain(markdown(at))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(("seed", "language"), [(4, "en"), (8, "ja")])
 def test_the_status_and_the_requirements_lead_with_the_first_miss(seed, language):
     at = opened(language, random_systems(seed, 8), "overview", answers=False)

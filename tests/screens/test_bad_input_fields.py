@@ -108,8 +108,7 @@ def taken(state: State, place: Place, question: Question, text: str) -> Problem 
         return Problem(problem.code, expected=problem.expected, found=text)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("asked", ASKED, ids=lambda entry: f"{entry[0].entity}-{entry[1].id}")
 def test_whatever_is_typed_is_refused_or_harmless(
     asked: tuple[Place, Question], state: State
@@ -174,8 +173,7 @@ def test_numbers_durations_and_dates_are_refused_by_what_they_should_be(
             assert problem.code == ("decimal" if question.least_fraction else kind)
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "place", site_and_workload_places(DESIGN), ids=lambda place: place.names[0]
 )
@@ -230,8 +228,7 @@ def test_a_second_copy_goes_when_its_workload_moves_there(state: State) -> None:
 # --- through the page itself
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_takes_hostile_names_and_shows_what_it_refuses(language: str) -> None:
     at = opened(language, DESIGN, unfold=True)
@@ -256,8 +253,7 @@ def test_the_page_takes_hostile_names_and_shows_what_it_refuses(language: str) -
     assert design_of(at).answers["as_of"] == DESIGN.answers["as_of"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_page_takes_hostile_names_of_sites_and_workloads() -> None:
     at = opened("ja", DESIGN)
     for place, text in zip(site_and_workload_places(DESIGN), NAMES, strict=True):
@@ -269,8 +265,7 @@ def test_the_page_takes_hostile_names_of_sites_and_workloads() -> None:
     assert not at.error
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("text", ["nonsense", "5 fortnights", "9" * 5000, "<script>"])
 def test_the_page_says_what_a_duration_is(text: str) -> None:
     at = opened("en", DESIGN, unfold=True)
@@ -285,7 +280,7 @@ def test_the_files_handed_over_have_names_that_every_system_takes(text: str) -> 
     safe_name(project_file_stem(Design(answers={"project": text})))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @given(strategies.text(max_size=200))
 def test_any_project_names_its_files(text: str) -> None:
     safe_name(project_file_stem(Design(answers={"project": text})))

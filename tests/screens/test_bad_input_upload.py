@@ -21,6 +21,7 @@ from screens.session import draft
 from screens.streamlit_support.escape_markdown import escaped
 from tests.support.each import each
 from tests.support.inputs.bad_input import BAD_INPUT, SOON_READ, BadInput, small
+from tests.support.long_proofs import thinned
 from tests.support.screens.screen_driver import design_of, example, intact_draft, opened, uploaded
 
 _SHOWN = 20
@@ -45,8 +46,7 @@ def problems_shown(at: AppTest) -> list[str]:
     return [first, *lines]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_upload_is_refused_and_the_draft_stays(language: str) -> None:
     before = example("two-workgroup-hosts-2022")
@@ -71,9 +71,8 @@ def test_the_list_of_cases_knows_those_that_go_through_the_page() -> None:
     assert set(THROUGH_THE_PAGE) <= {bad.name for bad in BAD_INPUT}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.slow
+@pytest.mark.parametrize("language", thinned(LANGUAGES, 2))
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_what_the_page_says_of_it_is_text(case: BadInput, language: str) -> None:
     """The rest goes the same way: what is shown is Markdown without anything live in it."""
@@ -84,7 +83,7 @@ def test_what_the_page_says_of_it_is_text(case: BadInput, language: str) -> None
         assert len(shown) < 1500
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["../../<script>\u202ex.yml", "x" * 200 + ".yaml"], ids=("hostile", "long")
 )
@@ -101,8 +100,7 @@ def written(file: object, unanswered: object = ()) -> str:
     return json.dumps({"file": file, "unanswered": unanswered})
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
     text = case.content.decode("utf-8", "replace")
@@ -111,7 +109,7 @@ def test_a_draft_with_bad_input_is_no_draft(case: BadInput) -> None:
         assert intact_draft(written(text)) is None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [
@@ -160,7 +158,7 @@ def test_a_list_of_missing_answers_takes_away_nothing_but_those(unanswered: obje
     assert result.workloads == whole.workloads
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @settings(max_examples=100)
 @given(
     st.recursive(
@@ -200,7 +198,7 @@ def test_a_field_that_the_next_one_has_replaced_brings_nothing(
     assert state == {"uploads": 1}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_list_in_another_languages_code_page_can_be_read_again() -> None:
     at = opened("en")
     uploaded(at, "VM,CPU,Memory GB\n会計,2,8\n".encode("cp932"), "list.csv")

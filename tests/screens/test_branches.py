@@ -73,7 +73,7 @@ def test_typed_names_stay_when_a_site_is_renamed():
     assert names == ["ERP (Plant 2)", "DB", "MES", "2 DB (Hull)", "DB (Hull)"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_twins_stop_at_the_limit_of_sites():
     design = with_copies_of_site(DESIGN, "Plant 1", 1000)
     assert (len(design.sites), max_further_copies_of_site(design, "Plant 1")) == (MAX_SITES, 0)

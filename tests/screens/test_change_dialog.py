@@ -57,8 +57,7 @@ def afresh(at):
     return recommended(parse(write(design_of(at))).design, at.session_state["advice"].as_of)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_hospital_can_keep_its_proposed_availability_group(language):
     at = opened(language, HOSPITAL, "overview", answers=False)
@@ -77,8 +76,7 @@ def test_the_hospital_can_keep_its_proposed_availability_group(language):
     assert design_of(at.button(key="applied-undo").click().run()) == HOSPITAL
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_group_can_be_dropped_and_cancelling_changes_nothing():
     at = review_changes(opened("en", HOSPITAL, "overview", answers=False))
     at.button(key="offer-cancel").click().run()
@@ -97,7 +95,7 @@ def test_a_weaker_method_that_is_chosen_and_meets_its_targets_is_no_alarm():
     assert "not-met" not in table(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_apply_is_not_blue_if_a_target_becomes_missed():
     at = opened("en", example("fci-on-vhd-set-2019"), "overview", answers=False)
     review(at, row_with(at, "Guest cluster"), "hosts-only")
@@ -106,7 +104,7 @@ def test_apply_is_not_blue_if_a_target_becomes_missed():
     assert "target at-risk" in table(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_protection_that_is_lost_as_a_side_effect_is_kept_by_a_ticked_box():
     at = opened("en", parse(TWO_SITES).design, "overview", answers=False)
     wished = [(Point("workload", ("APP",), "wishes.second_copy"), "hyper-v-replica")]
@@ -120,8 +118,7 @@ def test_a_protection_that_is_lost_as_a_side_effect_is_kept_by_a_ticked_box():
     assert blueprint_of(afresh(confirm_if_asked(at))).workloads["APP"].copy.interval_s == 30
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_offer_ends_when_the_design_changes_behind_it():
     at = opened("en", HOSPITAL, "overview", answers=False)
     review_changes(at)
@@ -131,8 +128,7 @@ def test_an_offer_ends_when_the_design_changes_behind_it():
     assert not dialog_buttons(at.run())
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_name_stays_text_in_the_table():
     workloads = tuple(
         replace(workload, name="<img src=x>", machines=())
@@ -153,10 +149,9 @@ def result(advice):
     return briefing.overall_status, briefing.systems, assessment.rows, assessment.order_items, risks
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= 3)) for seed in range(12)]
+    "seed", [pytest.param(seed, marks=[pytest.mark.release] * (seed >= 3)) for seed in range(12)]
 )
 def test_what_the_dialog_shows_as_after_is_the_result_once_it_is_applied(seed):
     source = random.Random(seed)
@@ -188,8 +183,7 @@ def test_what_the_dialog_shows_as_after_is_the_result_once_it_is_applied(seed):
     assert taken
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_overview_leaves_the_side_effects_of_a_cure_to_the_dialog(monkeypatch):
     monkeypatch.delattr("knowledge.text.plan.fixes.smallest_fix_for_row")
     at = opened("en", HOSPITAL, "overview", answers=False)

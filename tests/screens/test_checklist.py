@@ -20,7 +20,7 @@ from tests.support.screens.screen_driver import (
     text_in,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 def overview(design, language="en"):
@@ -31,7 +31,7 @@ def fields(at):
     return {field.label: field for field in at.text_input if field.key.startswith("figure\n")}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("design", [REQUESTS, HEALTH_CHECK], ids=["new", "existing"])
 def test_each_row_has_the_heading_of_the_rationale(design, language):
@@ -91,7 +91,7 @@ def test_the_dialog_on_disk_space_has_the_figures_of_its_row():
     assert f"✓ {needed}" in told
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_later_row_promises_no_result_and_has_the_percentage_of_its_dialog():
     at = overview(REQUESTS)
     row = [*row_lines(at)][1]
@@ -101,7 +101,7 @@ def test_a_later_row_promises_no_result_and_has_the_percentage_of_its_dialog():
     assert f"about {percent} %" in text_in(review(at, row, "cure-2"), "offer-figures")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_order_names_the_site_and_the_size_of_each_kind_of_server():
     order = " ".join(text_in(overview(REQUESTS), "order-and-risks").split())
     assert re.search(r"2 servers Derby: each 1 CPU, \d+ cores, \d+ GB", order)
@@ -130,7 +130,7 @@ def test_figures_are_saved_together_and_a_refused_one_saves_none():
     assert all(size in line for size in ("3 hosts", "16 cores", "256 GB"))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_row_stays_open_for_the_figures_that_are_still_missing():
     at = overview(OWNED_SERVERS)
     options_in(at, row_with(at, "servers at Yard"))
@@ -140,7 +140,7 @@ def test_a_row_stays_open_for_the_figures_that_are_still_missing():
     assert len(fields(at)) == 2
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_disabled_button_says_why():
     at = overview(HEALTH_CHECK)
     row = row_with(at, "Network adapters")

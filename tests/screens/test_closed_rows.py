@@ -25,7 +25,7 @@ from tests.support.screens.screen_driver import (
     text_in,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 ASSUMED_TARGETS = EXISTING_CLUSTER.replace(
     "  survive: {site: no}\n  tolerated:", "  assumed:\n    survive: {site: no}\n    tolerated:"
@@ -54,7 +54,6 @@ def decide_with_remark(at, number, choice, remark):
     decide(at, row(at, number), choice)
 
 
-@pytest.mark.long_sweep
 def test_each_closed_row_has_its_outcome_purchase_and_remark_and_the_total_stays():
     at = overview(ASSUMED_TARGETS)
     server = line(at, CONTROLLER).partition("small server ")[2]
@@ -92,7 +91,6 @@ def test_each_closed_row_has_its_outcome_purchase_and_remark_and_the_total_stays
     assert any("volume_gb" in field.key for field in at.sidebar.text_input)
 
 
-@pytest.mark.long_sweep
 def test_an_alternative_is_marked_as_done_and_as_not_done_and_is_withdrawn():
     at = overview()
     open_line = line(at, MEMORY)

@@ -29,8 +29,7 @@ def standing(at):
     return briefing_of(recommended(design_of(at), AS_OF)).overall_status
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "name", "button"),
     [
@@ -60,7 +59,7 @@ def test_the_size_of_owned_servers_is_asked_and_not_confirmed_unseen():
     assert all(any(size in key for key in keys) for size in ("host_cores", "host_installed_memory"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_denial_shows_the_answers_that_it_records_as_a_table():
     at = overview("en", "owned-servers")
     note = text_in(review(at, row_with(at, "Existing servers at A"), "deny"), "offer-note")

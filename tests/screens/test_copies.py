@@ -59,8 +59,7 @@ def test_no_more_copies_are_made_than_a_file_may_hold() -> None:
     assert with_copies_of_workload(few, "SQL", 0) == few
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_dozen_is_one_step_and_the_page_goes_to_the_first(language: str) -> None:
     before = example("fci-on-vhd-set-2019")
@@ -85,7 +84,7 @@ def test_another_one_comes_into_sight() -> None:
     assert at.text_input(key="workload\nSQL 2\nname").value == "SQL 2"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_nothing_is_offered_that_a_design_has_no_room_for(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(duplicate_workload, "MAX_WORKLOADS", 10)
     site = Entity("Main", {"host_release": "2022", "host_count": 2})

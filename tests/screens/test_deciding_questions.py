@@ -124,8 +124,7 @@ def test_a_restart_meets_the_strictest_preset_tier():
     assert result.assessment.blueprint.workloads["SQL Server"].deployment == "standalone"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_recovery_site_that_must_survive_a_host_failure_gets_a_cluster():
     def recovery_hosts():
         (cluster,) = assess(design_of(at), AS_OF).assessment.blueprint.clusters_at("Branch")
@@ -141,8 +140,7 @@ def test_a_recovery_site_that_must_survive_a_host_failure_gets_a_cluster():
     assert design_of(at) == design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("query", ["load balanc", "負荷分散"])
 def test_the_search_finds_load_balancing_whichever_workload_is_chosen(query):
     at = opened("en", with_roles("ad-domain-controller", "web-server"), "machines")

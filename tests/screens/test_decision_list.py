@@ -41,7 +41,7 @@ workloads: [{name: Orders, site: "*Plant*", product: other, processors: 4, memor
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_screen_and_the_rationale_have_the_same_numbered_decisions(language):
     at = opened(language, parse(DESIGN).design, "overview", answers=False)
@@ -73,8 +73,7 @@ def test_undo_takes_back_a_choice_with_its_reply_and_one_row_is_not_kept_in_bulk
     assert row_lines(at)[row_with(at, "Off-site")].endswith("in this design")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_keeping_all_keeps_only_what_follows_our_advice():
     at = opened("en", released("unencrypted"), "overview", answers=False)
     kept = design_of(at.button(key="keep-all").click().run()).own_words.replies
@@ -86,7 +85,7 @@ def health_check():
     return opened("en", example("health-check-2022"), "overview", answers=False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_health_check_shows_each_fault_with_its_figures_advice_and_cost(health_check):
     assert [" ".join(text.split()) for text in row_lines(health_check).values()][:4] == [
         "1 Memory at Depot Act now 224 GB left for VMs, 272 GB needed Advice: "
@@ -101,8 +100,7 @@ def test_a_health_check_shows_each_fault_with_its_figures_advice_and_cost(health
     assert row_with(health_check, "Encryption of the replication")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_button_is_blue_and_the_next_row_opens_after_a_decision(health_check):
     at = health_check
     first, second, *_ = row_lines(at)
@@ -116,8 +114,7 @@ def test_one_button_is_blue_and_the_next_row_opens_after_a_decision(health_check
     assert blue_buttons(apply_changes(at)) == ["download-rationale"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_confirmation_is_not_preselected_and_takes_no_dialog(health_check):
     at = apply_changes(health_check)
     row = row_with(at, "Network adapters at Colo")
@@ -127,8 +124,7 @@ def test_a_confirmation_is_not_preselected_and_takes_no_dialog(health_check):
     assert design_of(at).own_words.replies[row].choice == "confirm"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_remark_that_arrives_with_the_click_is_recorded_with_the_choice(health_check):
     at = health_check
     row = row_with(at, "Memory at Depot")
@@ -138,8 +134,7 @@ def test_a_remark_that_arrives_with_the_click_is_recorded_with_the_choice(health
     assert (reply.choice, reply.remark) == ("cure", "Quoted in May.")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_replacement_that_was_not_agreed_says_that_it_is_still_ordered():
     text = (ROOT / "tests/support/designs/declined/kept-exchange-request.yaml").read_text("utf-8")
     at = opened("en", parse(text).design, "overview", answers=False)
@@ -162,8 +157,7 @@ def small_firm():
     return at
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_unconfirmed_targets_are_the_first_row_and_say_what_confirming_changes():
     at = small_firm()
     assert next(iter(row_lines(at).values())).startswith("Recovery targets")
@@ -181,8 +175,7 @@ def test_unconfirmed_targets_are_the_first_row_and_say_what_confirming_changes()
     assert review(at, "targets", "change").session_state["tab"] == "needs"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_planned_change_that_no_decision_tells_is_a_note_and_no_row():
     design = replace(advice_on("planned-installed-memory").design, proposed={})
     at = opened("en", design, "overview", answers=False)

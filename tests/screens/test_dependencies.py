@@ -94,8 +94,7 @@ def test_a_draft_with_an_unknown_name_keeps_the_rest():
     assert graph(recover_design_from_other_version(text).design) == {"WEB": ["DB"]}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_sidebar_offers_no_cycle():
     at = opened("en", CHAIN, unfold=True)
     field = key("en", "depends_on", "workload", "DB")
@@ -106,8 +105,7 @@ def test_the_sidebar_offers_no_cycle():
     assert at.multiselect(key=field).value == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_bulk_edit_refuses_a_cycle_and_removes_references():
     at = opened("en", CHAIN, "workloads", details=True)
     at.multiselect(key="workload-several-which").set_value(["DB", "LOG"])
@@ -120,8 +118,7 @@ def test_bulk_edit_refuses_a_cycle_and_removes_references():
     assert graph(design_of(at)) == {"WEB": ["APP"]}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_questions_on_guest_groups_are_asked():
     group = {"product": "sql-server", "deployment": "ag", "survive.site": "yes"}
     at = opened("en", one_site(SQL=group), unfold=True)

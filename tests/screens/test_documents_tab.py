@@ -32,8 +32,7 @@ def written_lines(text):
     return sorted(filter(None, lines))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_is_the_download_and_is_written_once(language, monkeypatch):
     written, files = [], {}
@@ -50,8 +49,7 @@ def test_the_page_is_the_download_and_is_written_once(language, monkeypatch):
     assert len(written) == 1
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_enclosures_are_shown_in_its_place():
     at = opened("en", DESIGN, "hand-over", answers=False)
     at.button(key="show-notes").click().run()
@@ -60,8 +58,7 @@ def test_the_enclosures_are_shown_in_its_place():
     assert at.container(key="document").header[0].value.startswith("Appendix A")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_cover_is_entered_beside_the_page():
     design = replace(DESIGN, answers={"customer": "Old"})
     at = opened("en", design, "hand-over", answers=False, details=True)
@@ -70,7 +67,7 @@ def test_the_cover_is_entered_beside_the_page():
     assert any("Acme" in line for line in shown_lines(at))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_drawings_the_page_says_why(monkeypatch):
     monkeypatch.setattr("documents.illustrated.render", lambda *_: None)
     at = opened("en", DESIGN, "hand-over", answers=False)

@@ -69,7 +69,7 @@ def design_in(text: str) -> Design:
 # --- what another version left
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("path", EXAMPLES, ids=lambda path: path.stem)
 def test_what_fits_needs_no_saving(path: Path) -> None:
     design = example(str(path.stem))
@@ -131,8 +131,7 @@ def test_a_required_answer_that_fits_no_more_is_open_again() -> None:
     assert [problem.line for problem in result.problems] == [8]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_large_design_is_saved_whatever_the_number_of_places() -> None:
     """More places than are ever told: the same answer is gone from each of the 200 workloads."""
     design = large_design()
@@ -166,8 +165,7 @@ def test_what_cannot_be_mended_is_left_as_it_is(text: str) -> None:
     assert result.file in (text, "")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("case", SOON_READ, ids=lambda case: case.name)
 def test_bad_input_as_a_draft_ends_in_problems_or_a_design(case: BadInput) -> None:
     """As an earlier version kept it and as it is kept today, in turn."""
@@ -176,8 +174,7 @@ def test_bad_input_as_a_draft_ends_in_problems_or_a_design(case: BadInput) -> No
     assert result.design is not None or result.problems
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @examples(40)
 @given(st.integers(0, 10**6))
 def test_saving_leaves_out_only_what_does_not_fit(seed: int) -> None:

@@ -28,8 +28,7 @@ def pick(at: AppTest, label: str, language: str = "en") -> None:
     assert not at.exception
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_picked_is_told_in_the_place_of_the_rows(language: str) -> None:
     at = opened(language, example("reference-design-2022"), "overview")
@@ -44,7 +43,7 @@ def test_what_is_picked_is_told_in_the_place_of_the_rows(language: str) -> None:
     assert row_lines(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_failure_of_the_list_is_told() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), "overview", answers=False)
     labels = asking(at, "picture-failure-en").options
@@ -55,7 +54,7 @@ def test_every_failure_of_the_list_is_told() -> None:
         assert f"## {label}" in shown(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_choice_outlives_a_look_at_another_screen() -> None:
     at = opened("en", example("reference-design-2022"), "overview")
     pick(at, f"Okayama: {phrase('drill.failure.witness', 'en')}")

@@ -65,7 +65,7 @@ def assert_no_field_is_rebuilt(at, field, text):
     assert [name for name in before if after.get(name) != before[name]] == [], (field, text)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("screen", "entries"),
     [
@@ -89,21 +89,21 @@ def test_an_entry_rebuilds_no_field(screen, entries):
         assert_no_field_is_rebuilt(at, field, text)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_new_role_with_its_name_rebuilds_no_field():
     at = opened("en", with_roles("file-server"), "machines", answers=False)
     assert_no_field_is_rebuilt(at, cell("product", "File server"), "web-server")
     assert asking(at, "workload\nFile server\nnamemain").value == "Web server"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_row_that_was_searched_for_stays_when_it_is_renamed():
     at = opened("en", with_roles("file-server", *["other"] * 8), "machines", answers=False)
     answer(at, "machines-search", "file")
     assert_no_field_is_rebuilt(at, "workload\nFile server\nnamemain", "FS1")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_renaming_leaves_the_open_row_of_the_overview_and_its_remark():
     at = opened("en", parse(HEALTH_CHECK).design, "overview")
     options_in(at, row_with(at, "memory"))
@@ -158,7 +158,7 @@ def test_a_key_belongs_to_one_vm_through_any_edits(seed, monkeypatch):
     assert len(pairs) == len(dict(pairs)) == len({name for _, name in pairs})
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_entries_and_clicks_that_arrive_together_reach_their_own_vm():
     at = opened("en", with_roles("file-server"), "machines", answers=False)
     asking(at, "workload\nFile server\nnamemain").set_value("FS1")
@@ -171,7 +171,7 @@ def test_entries_and_clicks_that_arrive_together_reach_their_own_vm():
     assert size_questions_still_at_preset(second) == QUESTIONS
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_tier_keeps_its_fields_when_one_before_it_is_removed():
     at = opened("en", with_roles("file-server"), "needs", answers=False)
     at.button(key="tier-add").click().run()
@@ -198,7 +198,7 @@ def test_a_new_role_keeps_typed_and_confirmed_sizes(old):
             assert stated.keys().isdisjoint(size_questions_still_at_preset(design.workload(name)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_adding_a_vm_takes_no_row_away():
     def names():
         return [field.value for field in at.text_input if field.key.endswith("namemain")]
@@ -215,7 +215,7 @@ def test_adding_a_vm_takes_no_row_away():
     assert [*first_page, *names()] == [workload.name for workload in design_of(at).workloads]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_entry_holds_nobody_back_while_its_field_is_hidden():
     at = opened("en", with_roles("file-server"), "needs", answers=False)
     box, field = (key("en", name, "tier", "1") for name in ("survive.site", "disaster.outage"))

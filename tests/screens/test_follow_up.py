@@ -34,7 +34,7 @@ def advice_for(site="", workload="", others=()):
     return recommended(loaded.design, "2027-01-08")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "answered", "still_open"),
     [
@@ -84,7 +84,7 @@ def test_every_question_that_can_change_a_choice_has_a_reason_of_its_own(languag
     assert [each for each in asked if why_question_matters(each, language) == general] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_system_with_an_rto_and_one_other_site_is_not_asked_about_either():
     design = with_new_workload_for_product(blank_design("en"), "other", "en")
     design = with_new_site(design, "en")
@@ -97,7 +97,7 @@ def test_a_system_with_an_rto_and_one_other_site_is_not_asked_about_either():
     assert all(why_question_matters(question, "en") in page for question in asked)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "name"), [("en", "Fibre Channel SAN"), ("ja", "ファイバー チャネル SAN")]
 )

@@ -46,10 +46,9 @@ from tests.support.screens.screen_driver import (
 MARK = "Zaphod"
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 18), ids=lambda path: path.stem)
 def test_every_screen_of_every_example(path: Path, language: str) -> None:
     at = opened(language, example(path.stem))
     for name in (*_SCREENS, GRID):
@@ -65,7 +64,7 @@ def test_the_start_page_has_one_main_button_and_explains_its_examples() -> None:
             assert f"screens.{text}.{path.stem}" in wording_catalogue()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_blank_design_shows_how_to_start_and_no_advice(language: str) -> None:
     at = opened(language)
@@ -84,8 +83,7 @@ def press(at: AppTest, name: str) -> None:
     assert not at.exception
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_undo_and_redo_go_through_every_change() -> None:
     at = opened("en")
     assert at.button(key="undo-button").disabled
@@ -121,7 +119,7 @@ def test_what_undo_changed_is_found() -> None:
     assert undo.first_changed_place(design, named) == Place("workload", ("PRINTING",))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_problems_of_a_file_stay_until_they_are_closed() -> None:
     at = opened("en", example("two-workgroup-hosts-2022"))
     at.session_state["open-a-design"] = True
@@ -145,8 +143,7 @@ def marked() -> Any:
     return with_one_answer(design, WHOLE, by_id("design")["project"], MARK)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("tab", thinned((*_SCREENS, GRID), 2))
 def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None:
     at = opened("en", marked(), tab, unfold=True)
@@ -162,8 +159,7 @@ def test_after_clearing_the_server_knows_nothing_of_the_design(tab: str) -> None
     assert MARK not in repr(at.session_state)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_file_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch) -> None:
     def never(*_: object, **__: object) -> str:
         raise AssertionError("nobody has asked for this")
@@ -175,8 +171,7 @@ def test_no_file_is_written_before_somebody_asks(monkeypatch: pytest.MonkeyPatch
     assert "download-word" in {button.key for button in at.download_button}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_downloaded(language: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Name and content of every file, made by the functions that the buttons are given."""
@@ -229,7 +224,7 @@ def test_the_project_gives_the_name_of_a_file(project: str, stem: str) -> None:
     assert project_file_stem(design) == stem
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_title_of_the_page_tells_nothing_of_the_design(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

@@ -40,7 +40,7 @@ def test_all_words_are_listed_with_their_counterparts(language: str) -> None:
         assert f"**{escaped(term)}** - {prose(meaning)}" in shown
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize(("query", "word_id"), [("drs", "drs"), ("ＳＲＭ", "srm"), ("ft", "ft")])
 def test_a_word_is_told_with_the_catch_and_its_sources(
@@ -53,7 +53,7 @@ def test_a_word_is_told_with_the_catch_and_its_sources(
     assert all(escaped(source.title) in shown for source in word.cited_sources())
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_word_that_nobody_knows_is_owned_up_to(language: str) -> None:
     shown = markdown(looked_up(language, "no such word <b>"))

@@ -24,7 +24,7 @@ def test_every_link_leads_to_a_file(language):
     assert [target for target in targets if not (DOCS / target).is_file()] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", GUIDES)
 def test_every_bold_label_is_a_text_of_the_screens(language):
     texts = [text[language] for text in wording_catalogue().values()]

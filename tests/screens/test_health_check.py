@@ -65,7 +65,7 @@ def test_a_health_check_without_vms_is_kept_as_a_draft():
     assert is_blank_design(restored)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("button", "ticked", "standing"),
     [("start-check", None, "yes"), ("start-steps", True, "yes"), ("start-check", False, None)],
@@ -93,7 +93,7 @@ def test_marking_a_site_makes_its_storage_unknown_and_can_be_taken_back():
     assert design_of(at) == new
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("question", "value"),
     [
@@ -113,7 +113,7 @@ def test_a_fault_is_entered_and_not_known_removes_it(question, value):
     assert design_of(at) == before
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_fact_shows_a_proposal(language):
     design = (DESIGN % ISCSI).replace("host_release: 2022, host_count: 3", "host_release: unknown")
@@ -124,20 +124,20 @@ def test_no_fact_shows_a_proposal(language):
         assert shown.placeholder == phrase("screens.existing.not-known", language)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hosts_that_are_to_be_replaced_show_their_proposal():
     at = step_four(ISCSI + ", existing: {servers: no}")
     assert asking(at, field("host_cores")).placeholder != "Not known"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cloud_witness_in_use_is_not_refused_for_lack_of_azure():
     at = step_four()
     answer(at, field("wishes.witness"), "cloud")
     assert at.session_state["advice"].decision("witness", "Main").chosen == "cloud"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_iscsi_paths_go_with_the_iscsi_storage_and_a_rare_answer_is_shown():
     at = step_four(ISCSI + ", networks: {iscsi-host: {redundancy: lbfo-team}}")
     assert asking(at, field(PATHS)).value == "lbfo-team"
@@ -146,7 +146,7 @@ def test_iscsi_paths_go_with_the_iscsi_storage_and_a_rare_answer_is_shown():
     assert not [buttons for buttons in at.radio if PATHS in buttons.key]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_all_answers_does_not_call_an_existing_witness_a_preference():
     text = (DESIGN % (ISCSI + ", wishes: {witness: nothing}")).replace("count: 3", "count: 2")
     at = opened("en", parse(text).design, "machines", parts=["site\nMain\nwitness"])

@@ -56,7 +56,7 @@ def site(language: str = "en", **answers: str | int) -> AppTest:
     return at
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_judgements_of_each_cluster_can_be_picked() -> None:
     storage = {"shared_storage.s2d": "yes", "shared_storage.fc-san": "no"}
     at = site(**storage, **{"clusters.plan": "5; DMZ: 2", "host_count": 7})
@@ -103,7 +103,7 @@ def part(at: AppTest, label: str) -> list[bool]:
 # --- why ---
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_verdict_unfolds_down_to_every_answer_behind_it(language: str) -> None:
     at = opened(language, one_site())
@@ -117,7 +117,7 @@ def test_a_verdict_unfolds_down_to_every_answer_behind_it(language: str) -> None
     assert {fact_clause_marked_if_assumed(fact, language).casefold() for fact in behind} <= shown
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_chain_through_a_need_unfolds_to_the_requirement(language: str) -> None:
     at = opened(language, example("two-workgroup-hosts-2022"), "machines")
@@ -128,7 +128,7 @@ def test_a_chain_through_a_need_unfolds_to_the_requirement(language: str) -> Non
     assert any((button.key or "").endswith("\nsurvive_host") for button in at.main.button)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_at_the_bottom_leads_to_its_question() -> None:
     at = opened("en", one_site({"host_count": 1}))
     at.session_state["opened"] = Beneath(CLUSTER, f"why\n{CLUSTER}")
@@ -144,7 +144,7 @@ def test_an_answer_at_the_bottom_leads_to_its_question() -> None:
     assert at.session_state["jumps"] == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_of_workloads_alike_the_one_looked_at_is_led_to() -> None:
     given: dict[str, Any] = {"survive.host": "yes"}
     at = opened("en", one_site(A=given, B=given))
@@ -160,7 +160,7 @@ def test_of_workloads_alike_the_one_looked_at_is_led_to() -> None:
     assert at.session_state["focus-workload"] == Place("workload", ("B",))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_findings_and_tasks_tell_what_they_rest_on(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), "architecture", details=True)
@@ -174,8 +174,7 @@ def test_findings_and_tasks_tell_what_they_rest_on(language: str) -> None:
 # --- what would have to change ---
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: str) -> None:
     """One host makes no cluster: two make one, and nothing less does."""
@@ -198,8 +197,7 @@ def test_a_change_is_proposed_applied_with_one_click_and_taken_back(language: st
     assert "applied-undo" not in [button.key for button in at.main.button]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_redo_tells_again_what_was_applied_and_another_answer_ends_it() -> None:
     at = site(host_count=1)
     open_part(at, CLUSTER, f"change\n{CLUSTER}")
@@ -213,8 +211,7 @@ def test_redo_tells_again_what_was_applied_and_another_answer_ends_it() -> None:
     assert "**Change applied.**" not in text_of(at)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_where_nothing_helps_it_is_said_how_that_is_known(
     language: str, monkeypatch: pytest.MonkeyPatch
@@ -231,7 +228,7 @@ def test_where_nothing_helps_it_is_said_how_that_is_known(
         assert not [button for button in at.main.button if (button.key or "").startswith("apply\n")]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_few_ways_are_shown_at_once_and_the_rest_on_demand(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -259,7 +256,7 @@ def test_few_ways_are_shown_at_once_and_the_rest_on_demand(
     assert buttons() == 8
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_option_that_is_suitable_for_sure_needs_no_change() -> None:
     at = site()
     open_part(at, CLUSTER, STANDALONE)
@@ -284,8 +281,7 @@ def test_an_undetermined_option_can_be_asked_about() -> None:
 # --- what choices hang on ---
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_assumptions_that_turn_a_choice_are_told_for_the_whole_design(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), "hand-over")
@@ -304,8 +300,7 @@ def test_the_assumptions_that_turn_a_choice_are_told_for_the_whole_design(langua
 # --- what it costs ---
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_nothing_is_searched_before_it_is_opened(monkeypatch: pytest.MonkeyPatch) -> None:
     def never(*_: object) -> None:
         raise AssertionError("nobody asked")
@@ -322,7 +317,7 @@ def test_nothing_is_searched_before_it_is_opened(monkeypatch: pytest.MonkeyPatch
         show_tab(at, tab)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_takes_long_is_closed_by_the_next_answer(monkeypatch: pytest.MonkeyPatch) -> None:
     """Else each answer would wait for the search to be done anew."""
     asked: list[str] = []
@@ -348,8 +343,7 @@ def test_what_takes_long_is_closed_by_the_next_answer(monkeypatch: pytest.Monkey
     assert asked == ["host-cluster"] * 2
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_way_can_be_applied_while_the_search_goes_on(monkeypatch):
     search = Inquiries.changes_making_option_suitable
 

@@ -108,7 +108,7 @@ def test_machines_that_are_off_are_left_out_by_one_switch() -> None:
     assert made(review)["sql-server"] == {"SQL01"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("listed", "known"), [(LISTED, True), (UNKNOWN, False)])
 def test_the_page_proposes_products_where_some_are_known(listed: str, known: bool) -> None:
     at = opened("en")
@@ -125,7 +125,7 @@ def test_the_server_lets_in_what_can_be_read() -> None:
     assert config["server"]["maxUploadSize"] == upload.MAX_MB == MAX_INPUT_BYTES // 10**6
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_search_finds_machines_by_purpose_to_correct_or_leave_out() -> None:
     listed = (
         "Name,Purpose,vCPU,Memory (GB)\nSQL01,Payroll DB,4,8\nX1,payroll batch,2,4\nX2,Fax,2,4\n"
@@ -147,7 +147,7 @@ def test_a_search_finds_machines_by_purpose_to_correct_or_leave_out() -> None:
     assert design.workload("Payroll").answers["product"] == "sql-server"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_click_takes_the_other_sizing() -> None:
     listed = (ROOT / "tests" / "facts" / "inventories" / "idle.csv").read_text(encoding="utf-8")
     at = opened("en", reviewed_design(new_review(read_text(listed)), "en"), "order", answers=False)
@@ -228,7 +228,7 @@ def test_an_update_is_shown_before_it_changes_the_design() -> None:
     assert sorted(names) == ["APP01", "APP02"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "words"), [("en", "No longer replicated"), ("ja", "レプリカの消失")]
 )

@@ -11,7 +11,7 @@ from tests.support.screens.screen_driver import design_of, look_at, opened, show
 NEAR_SITES = ROOT / "tests/knowledge/search/proposals/savings/near-sites.yaml"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_every_screen_opens_on_the_second_site():
     design = load(NEAR_SITES).design
     at = opened("en", design, unfold=True)

@@ -26,7 +26,7 @@ from tests.support.screens.screen_driver import (
     plain,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 NOT_TAKEN = {"en": "**Not adopted.**", "ja": "**採用しません。**"}

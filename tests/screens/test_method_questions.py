@@ -37,7 +37,7 @@ def test_no_shared_disks_are_asked_for_a_vm_that_could_be_clustered_but_is_not()
     assert workloads_to_ask_about_shared_disks(recommended(design_with(wished), AS_OF)) == ["APP"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_answers_change_what_is_built_and_can_be_taken_back():
     def built():
         blueprint = blueprint_of(at.session_state["advice"])

@@ -30,7 +30,7 @@ def labels(at: AppTest) -> list[str]:
 HEADS = {"en": ("Problems and warnings", "Tasks"), "ja": ("指摘事項", "発注前の作業項目")}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_findings_tasks_and_assumptions_are_listed(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), "architecture", details=True)
@@ -44,7 +44,7 @@ def test_findings_tasks_and_assumptions_are_listed(language: str) -> None:
     assert f"Main - {label}: **{phrase('value.no', language).capitalize()}**" in shown
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "counted", "none"),
     [
@@ -101,7 +101,7 @@ def test_the_grave_findings_stand_before_the_others() -> None:
     assert all("Warning" in label for label in findings[:-1])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_tasks_read_as_a_list_with_commands_in_code(language: str) -> None:
     at = opened(language, example("reference-design-2022"), "architecture", parts=[NOTES])
@@ -139,7 +139,7 @@ def test_a_question_open_for_many_is_asked_once() -> None:
     assert "全 8 台 - " in plain(markdown(at))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_nothing_is_noted_about_what_has_no_recommendation_yet() -> None:
     design = one_site(APP={}, WEB={})
     waiting = {key: value for key, value in design.workloads[1].answers.items() if key != "product"}

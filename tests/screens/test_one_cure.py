@@ -32,8 +32,7 @@ def misses_after_changes(at):
     return misses(recommended(design_of(at), AS_OF))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("view", ["overview", "why"])
 def test_a_method_is_applied_as_the_cure_and_undone(view):
     design = stated("product: other, cluster_aware: generic, tolerated: {outage: 2 min}")
@@ -59,8 +58,7 @@ def test_a_stretched_cluster_is_offered_beside_a_refusal():
     assert misses_after_changes(at) == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cure_adds_one_recovery_site_for_like_workloads_in_the_users_language():
     design = stated("product: other, disaster: {outage: 1 h}", names=("W", "X"))
     at = opened("ja", design, "overview")

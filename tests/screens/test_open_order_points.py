@@ -13,7 +13,7 @@ TWO_SITES = (
 )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_answer_on_licences_serves_all_sites():
     design = reviewed_design(new_review(read_text(TWO_SITES)), "en")
     at = opened("en", design, "fixed", answers=False)
@@ -22,7 +22,7 @@ def test_one_answer_on_licences_serves_all_sites():
     assert [site.answers["existing.windows_licences"] for site in sites] == ["yes", "yes"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_order_list_drops_each_reservation_once_it_is_answered():
     design = reviewed_design(new_review(read_text(TWO_SITES)), "en")
     at = opened("en", design, "order", answers=False)

@@ -42,8 +42,7 @@ def test_only_an_archive_with_one_design_file_is_a_bundle():
     assert design_file_in_bundle(FILE) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_zip_file_of_all_documents_opens_as_its_design():
     content = bundle(recommended(DESIGN, "2027-01-08"), "en")
     at = opened("en", blank_design("en"), "overview")
@@ -51,7 +50,7 @@ def test_the_zip_file_of_all_documents_opens_as_its_design():
     assert (design_of(at), len(at.error)) == (DESIGN, 0)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_order_workbook_is_named_and_not_read_as_vms(language, tmp_path, capsys):
     advice = recommended(DESIGN, "2027-01-08")
@@ -66,8 +65,7 @@ def test_an_order_workbook_is_named_and_not_read_as_vms(language, tmp_path, caps
     assert "use the command prices" in capsys.readouterr().err
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_compare_follows_whichever_of_picker_and_file_was_used_last():
     at = opened("en", DESIGN, "hand-over")
     at.button(key="open-compare").click().run()
@@ -82,7 +80,7 @@ def test_compare_follows_whichever_of_picker_and_file_was_used_last():
         assert "Windows Server 2025" in plain(markdown(at))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_compare_gives_the_status_and_the_disk_space_of_the_rationale():
     site = b"host_release: 2022, standing: yes, host_count: 2, host_cores: 16, volume_gb: 4000"
     text = FILE.replace(b"host_release: 2022", site + b", shared_storage: {iscsi: yes}, HOSTS")

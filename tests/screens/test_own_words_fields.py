@@ -20,7 +20,7 @@ from tests.support.screens.screen_driver import (
     show_tab,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 def with_fields(design):
@@ -29,7 +29,6 @@ def with_fields(design):
     return at.run()
 
 
-@pytest.mark.long_sweep
 def test_an_overlong_text_is_refused_and_stays_in_its_field():
     at = with_fields(parse(DESIGN).design)
     at.text_area(key="own-background").set_value("Short.").run()
@@ -41,7 +40,6 @@ def test_an_overlong_text_is_refused_and_stays_in_its_field():
     assert ["4000 characters" in error.value for error in at.error] == [True]
 
 
-@pytest.mark.long_sweep
 def test_a_remark_without_its_row_is_pointed_out_and_can_be_deleted():
     words = CustomerInput(replies={"gone": Reply(remark="In May.", subject="Buy a tape drive?")})
     at = with_fields(replace(parse(DESIGN).design, own_words=words))
@@ -51,7 +49,6 @@ def test_a_remark_without_its_row_is_pointed_out_and_can_be_deleted():
     assert design_of(at).own_words == CustomerInput()
 
 
-@pytest.mark.long_sweep
 def test_the_reason_for_another_method_reaches_the_rationale_and_can_be_edited():
     at = opened("en", parse(DESIGN.replace(" deployment: ag,", "")).design, "why", answers=False)
     look_at(at, Place("workload", ("DB",)))

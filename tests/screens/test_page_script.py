@@ -27,7 +27,7 @@ def front_end() -> str:
     return "\n".join(script.read_text(encoding="utf-8") for script in scripts)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("text", ENGLISH)
 def test_streamlit_says_it(text: str, front_end: str) -> None:
     for part in PUT_IN.split(text):

@@ -18,7 +18,7 @@ from tests.support.screens.screen_driver import (
 )
 from tests.support.screens.widget_keys import key_of_place
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 PLANNED = ("volume_gb: 9000", "volume_gb: 9000, planned: {volume_gb: 20000}")
 SITE = Place("site", ("A",))

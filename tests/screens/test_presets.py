@@ -50,8 +50,7 @@ def is_clustered(advice):
     return blueprint_of(advice).clusters_at("Site 1")[0].clustered
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_untouched_presets_keep_the_cluster_and_are_listed_as_assumed():
     advice = recommended(saved(FOUR), AS_OF)
     assert is_clustered(advice)
@@ -62,7 +61,7 @@ def test_untouched_presets_keep_the_cluster_and_are_listed_as_assumed():
     assert "The RPO for a host failure is 15 min" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_confirmed_limits_allow_standalone_hosts_with_the_cluster_beside_them():
     at = opened("en", FOUR, "needs", answers=False)
     at.button(key="tier-confirm-1").click().run()
@@ -74,7 +73,7 @@ def test_confirmed_limits_allow_standalone_hosts_with_the_cluster_beside_them():
     assert RTO not in {point.question for point in cheaper.advice.assumptions}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_no_preset_gives_up_automatic_restart(seed):
     source = random.Random(seed)
@@ -86,7 +85,7 @@ def test_no_preset_gives_up_automatic_restart(seed):
     assert is_clustered(recommended(design, AS_OF))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_walking_through_the_steps_gives_no_tiers_but_the_first_edit_does():
     design = parse(TYPED).design
     at = opened("en", design, "machines", answers=False)
@@ -108,7 +107,7 @@ def test_a_workload_can_state_the_very_value_that_its_tier_assumes():
     assert [workload.is_assumed(RTO) for workload in design.workloads] == [True, False, True, True]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_copying_renaming_and_leaving_a_tier_confirm_nothing():
     for edited in (
         with_copies_of_workload(FOUR, "File server", 2),
@@ -154,8 +153,7 @@ def test_sizes_are_typical_only_if_they_came_with_a_role():
     assert has_only_preset_sizes(saved(changed).workload(name))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_real_sizes_that_equal_the_presets_can_be_confirmed():
     def confirm_buttons():
         return [button for button in at.button if (button.key or "").endswith("confirm-sizes")]

@@ -101,8 +101,7 @@ def test_what_is_worth_answering_comes_by_what_it_settles() -> None:
     assert len(set(questions)) == count
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_is_unknown_and_what_is_assumed_come_in_one_order() -> None:
     """The trust of the hosts is unknown here and settles most; what else is open is assumed."""
     given = {"host_trust": UNKNOWN, "host_roles": "none"}
@@ -132,7 +131,7 @@ def press(at: AppTest) -> None:
     assert not at.exception
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_button_names_the_next_question_and_goes_there(language: str) -> None:
     at = opened(language)
@@ -144,7 +143,7 @@ def test_the_button_names_the_next_question_and_goes_there(language: str) -> Non
     assert by_id("workload")["product"].label[language] in at.button(key="next-open").label
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_jump_opens_the_part_and_shows_the_place() -> None:
     """Two workloads that are not alike; the one shown last is gone to, its part is closed."""
     design = example("two-workgroup-hosts-2022")
@@ -164,8 +163,7 @@ def test_a_jump_opens_the_part_and_shows_the_place() -> None:
     assert asking(at, wanted).value is None
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "missing", "complete"),
     [
@@ -201,8 +199,7 @@ def test_nothing_follows_where_no_answer_would_turn_a_choice() -> None:
     assert next_question_to_ask(Design(), worth_asking(Design()), None) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_it_says_when_the_asking_is_over(language: str) -> None:
     """What is left bears on findings and tasks, or on nothing. No workload can be a guest cluster,
@@ -224,8 +221,7 @@ def needless_list(at: AppTest) -> str:
     return "\n".join(element.value for element in at.markdown if "\n- :small[**" in element.value)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_needs_no_answer_is_listed_with_its_reason_when_it_is_opened(language: str) -> None:
     design = example("two-workgroup-hosts-2022")
@@ -246,7 +242,7 @@ def test_what_needs_no_answer_is_listed_with_its_reason_when_it_is_opened(langua
     assert phrase("screens.progress.over", language) not in markdown(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_leaves_the_others_in_their_places() -> None:
     """What answers are worth is worked out anew when the button is pressed, not at each answer."""
     at = opened("en", branch_office())

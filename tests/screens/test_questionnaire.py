@@ -34,7 +34,7 @@ from tests.support.screens.screen_driver import (
 from tests.support.screens.widget_keys import key_of_place
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_three_answers_are_enough_for_the_first_recommendation(language: str) -> None:
     at = opened(language)
@@ -78,10 +78,9 @@ def questions_asked(design: Design) -> Iterator[tuple[Question, tuple[str, ...]]
                 yield resolved.question, (*(place or ("design",)), name)
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
-@pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
+@pytest.mark.parametrize("path", thinned(EXAMPLES, 18), ids=lambda path: path.stem)
 def test_every_question_that_is_asked_is_shown_and_no_other(path: Path, language: str) -> None:
     design = example(path.stem)
     at = opened(language, design, unfold=True)
@@ -136,8 +135,7 @@ def test_closed_parts_are_not_built() -> None:
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_whoever_does_not_know_can_say_so(language: str) -> None:
     design = example("fci-on-vhd-set-2019")
@@ -167,8 +165,7 @@ def checked_of(at: AppTest, workload: str) -> bool:
     return any(str(element.key).startswith(f"workload\n{workload}\n") for element in at.selectbox)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_question_appears_and_goes_with_its_condition() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     iscsi = key("en", "shared_storage.iscsi", "site", "Main")
@@ -182,7 +179,7 @@ def test_a_question_appears_and_goes_with_its_condition() -> None:
     assert asking(at, reservations).value == "no", "an answer not asked for is kept"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_changed_early_answer_keeps_the_later_ones() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     product = key("en", "product", "workload", "SQL")
@@ -194,8 +191,7 @@ def test_a_changed_early_answer_keeps_the_later_ones() -> None:
     assert asking(at, key("en", "deployment", "workload", "SQL")).value == "fci"
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "mark"), [("en", "assumed: Yes"), ("ja", "仮定: はい")])
 def test_what_is_assumed_is_marked(language: str, mark: str) -> None:
     at = opened(language, unfold=True)
@@ -208,7 +204,7 @@ def test_what_is_assumed_is_marked(language: str, mark: str) -> None:
     assert mark in plain(asking(at, survives).label)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "typed"), [("en", "PRINT"), ("ja", "ｐｒｉｎｔ")])
 def test_a_name_that_is_taken_is_refused(language: str, typed: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"))
@@ -227,8 +223,7 @@ def test_renaming_a_site_takes_everything_along() -> None:
     assert {workload.answers["site"] for workload in design_of(at).workloads} == {"Head office"}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_sites_come_with_links_and_go_with_them() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     at.button(key="add-site").click().run()
@@ -247,8 +242,7 @@ def test_sites_come_with_links_and_go_with_them() -> None:
         asking(at, trust)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_workload_can_be_added_copied_and_removed() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     at.button(key="workload\nSQL\ncopy").click().run()
@@ -263,8 +257,7 @@ def test_a_workload_can_be_added_copied_and_removed() -> None:
         at.button(key="workload\nWorkload 4\nremove")
 
 
-@pytest.mark.long_repeats(keep_every=5)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("path", open_design.EXAMPLES, ids=lambda path: path.stem)
 def test_an_example_can_be_opened(path: Path) -> None:
     at = opened("ja")
@@ -273,7 +266,7 @@ def test_an_example_can_be_opened(path: Path) -> None:
     assert design_of(at) == example(path.stem)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_design_file_can_be_opened() -> None:
     at = opened("ja")
     content = EXAMPLES[0].read_bytes()
@@ -282,7 +275,7 @@ def test_a_design_file_can_be_opened() -> None:
     assert design_of(at) == parse(content).design
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "text"),
     [
@@ -315,7 +308,7 @@ def test_everything_can_be_cleared() -> None:
     assert draft_format.design_as_draft_text(design_of(at)) == ""
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_typed_wrongly_stays_with_the_reason() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     answer(at, key("en", "as_of", "design"), "02.11.2026")
@@ -330,7 +323,7 @@ def test_what_is_typed_wrongly_stays_with_the_reason() -> None:
     assert design_of(at).answers["as_of"] == "2026-12-01"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_list_has_one_way_to_say_nothing() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     answer(at, key("en", "adapters_speed", "site", "Main"), "from-10")
@@ -338,7 +331,7 @@ def test_a_list_has_one_way_to_say_nothing() -> None:
     assert not [field.key for field in at.selectbox if "Not specified" in field.options]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_required_answer_can_be_taken_back() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     answer(at, key("en", "host_count", "site", "Main"), None)

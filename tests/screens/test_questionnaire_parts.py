@@ -47,7 +47,7 @@ def shown_in(expander: Block) -> list[str]:
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_networks_of_a_site_are_asked_apart(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), unfold=True)
@@ -74,8 +74,7 @@ def test_the_networks_of_a_site_are_asked_apart(language: str) -> None:
         assert name[:1].upper() + name[1:] in names
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_planned_network_asks_for_redundancy_role_and_metric() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     plan = key("en", "networks.csv.plan", "site", "Main")
@@ -98,7 +97,7 @@ def test_a_planned_network_asks_for_redundancy_role_and_metric() -> None:
     assert design_of(at).sites[0].answers["networks.csv.role"] == "1", "kept for another day"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "layout", "monitoring"),
     [
@@ -126,8 +125,7 @@ def unknown_host_failure() -> Design:
     return replace(design, workloads=(changed, *others))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("language", "assumed", "unknown", "required"),
     [
@@ -153,7 +151,7 @@ def test_assumed_unknown_and_missing_carry_a_word_each(
     assert unknown in asking(at, product).label
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_wish_is_no_assumption() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), unfold=True)
     wish = asking(at, key("en", "wishes.second_copy", "workload", "SQL"))
@@ -162,7 +160,7 @@ def test_no_wish_is_no_assumption() -> None:
     assert plan.placeholder == "Not decided yet"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_help_explains_and_gives_the_reason(language: str) -> None:
     at = opened(language, example("fci-on-vhd-set-2019"), unfold=True)
@@ -179,7 +177,7 @@ def test_help_explains_and_gives_the_reason(language: str) -> None:
     assert checked > 60
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "question", "reason"),
     [
@@ -206,7 +204,7 @@ def test_what_is_not_asked_stands_at_the_end_with_its_reason(
     assert reason in entry
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() -> None:
     design = example("fci-on-vhd-set-2019")
     answers = resolve("site", design.sites[0].answers).values()
@@ -224,7 +222,7 @@ def test_what_is_not_asked_is_counted_and_stays_open_when_the_count_changes() ->
     assert "**Persistent reservations of the iSCSI storage**" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_part_stays_open_from_one_workload_to_the_next() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     at.session_state[f"{key_of_place(SQL)}\nsurvive"] = True

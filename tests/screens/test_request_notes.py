@@ -142,7 +142,7 @@ def test_a_refusal_names_the_answer_that_causes_it(language, cause):
     assert cause in notes(step_four(system, language=language), "wish-guest-clusters")[0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("product", "ratio"), [("other", 4), ("exchange", 2)])
 def test_the_assumed_vcpus_per_core_are_those_of_the_rationale(product, ratio):
     at = step_four(f"name: A, product: {product}, processors: 4")
@@ -151,7 +151,7 @@ def test_the_assumed_vcpus_per_core_are_those_of_the_rationale(product, ratio):
     assert f"at {ratio} vCPUs per core" in report(at.session_state["advice"], "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_removing_the_main_site_makes_the_distant_site_the_main_one():
     at = step_four("name: A, product: other", far=FAR)
     design = without_site_or_workload(design_of(at), Place("site", ("Main",)))

@@ -46,8 +46,7 @@ def choose_first(at):
     assert not at.exception
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize(
     ("rto", "status", "colour"),
@@ -64,7 +63,7 @@ def test_a_restart_is_coloured_by_the_time_allowed(language, rto, status, colour
     assert f"| {mark} |" in markdown(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cure_is_applied_to_like_workloads_and_undone():
     design = one_site(A={"tolerated.outage": 300}, B={"tolerated.outage": 300})
     at = opened("en", design, "architecture", parts=[REQUIREMENTS])
@@ -86,7 +85,7 @@ def test_the_table_seeks_a_cure_on_demand_only(monkeypatch):
     assert len(calls) == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_two_nodes_without_a_witness_are_not_green():
     site = {
         "host_count": 2,
@@ -100,7 +99,7 @@ def test_two_nodes_without_a_witness_are_not_green():
     assert "A host fails" in text_in(at, "recommendation")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_sidebar_shows_the_proposed_site():
     at = opened("en", parse(OPEN).design, unfold=True)
     assert (
@@ -108,7 +107,7 @@ def test_the_sidebar_shows_the_proposed_site():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_proposal_is_shown_where_the_hosts_are_settled():
     at = opened("en", one_site({"host_release": "unknown"}))
     assert "proposed: Windows Server" in plain(
@@ -116,8 +115,7 @@ def test_a_proposal_is_shown_where_the_hosts_are_settled():
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_shortage_after_taking_a_variant_is_told_in_the_banner():
     at = opened("en", parse(OPEN).design, "architecture", unfold=True)
     take(at, "take\n1")
@@ -135,8 +133,7 @@ def stated(name):
     return replace(advice_on(name).design, proposed={})
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "standing"), [("2a", "met with conditions"), ("2c", "met")])
 def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standing):
     at = opened("en", stated(name), "overview")
@@ -144,7 +141,7 @@ def test_one_cluster_and_the_nearest_change_are_applied_in_one_step(name, standi
     assert f"-badge[{standing}] **" in headline(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_overview_names_all_risks():
     at = opened("en", stated("7"), "overview")
     text = text_in(at, "order-and-risks").partition("Risks")[2].strip()
@@ -154,7 +151,7 @@ def test_the_overview_names_all_risks():
     assert "not encrypted" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_overview_asks_which_machine_holds_iscsi_disks():
     at = opened("en", stated("3"), "overview")
     options_in(at, row_with(at, "unknown"))

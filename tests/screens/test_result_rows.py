@@ -33,7 +33,7 @@ from tests.support.screens.screen_driver import (
     text_in,
 )
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 CAMPUS = parse("""\
@@ -124,7 +124,7 @@ def test_why_explains_the_site_its_load_and_each_recovery():
     assert "**RTO 4 h, RPO 1 h**" in system
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_names_stay_text_in_the_reasons():
     name = ":red[x] **$a$"
     design = with_site_or_workload_renamed(
@@ -190,7 +190,7 @@ def test_follow_up_questions_change_the_order_and_do_not_repeat_step_4():
     assert not {"sql_edition", "clusters.by_source"} & asked
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_cure_leaves_the_rest_to_be_proposed():
     site = CAMPUS.sites[0]
     cramped = replace(site, answers={**site.answers, "host_count": 4, "host_memory": 16})
@@ -201,7 +201,7 @@ def test_a_cure_leaves_the_rest_to_be_proposed():
     assert not any(name.startswith("shared_storage.") for name in design_of(at).sites[0].answers)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_change_that_only_alters_the_order_is_told():
     at = opened("en", CAMPUS, "overview", unfold=True)
     answer(at, key("en", "host_cores", "site", "A"), "64")
@@ -228,7 +228,7 @@ def test_the_hosts_of_many_clusters_are_all_in_the_order():
     assert sum(map(int, re.findall(r"(\d+) servers? ", text))) == 2 + 3 + 4 + 1
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_an_assumed_daily_change_that_decides_is_asked_first():
     path = ROOT / "tests/knowledge/estate/assessment/recovery_designs/hospital.yaml"
     design = parse(path.read_text(encoding="utf-8")).design

@@ -69,8 +69,7 @@ def test_the_picture_carries_its_words_and_its_files():
     assert shown(at).render_png().startswith(b"\x89PNG")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_failure_outlives_an_answer_another_screen_and_another_language():
     at = opened("en", example(REFERENCE), "overview")
     normal = alt(at)
@@ -85,7 +84,7 @@ def test_a_failure_outlives_an_answer_another_screen_and_another_language():
     assert shown(at).stem == "topology"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_failure_turns_to_its_page_and_another_page_ends_it():
     design = sites("Kobe", "Mito", "Naha", "Nara", "Oita")
     unlike = (
@@ -112,7 +111,7 @@ def test_each_site_has_its_network_drawing():
     assert "Kobe" not in alt(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_failure_that_the_design_no_longer_has_gives_way_to_the_topology():
     at = opened("en", sites("Kobe"), "overview")
     pick(at, "failure", "A host fails while another one is in maintenance")
@@ -120,7 +119,7 @@ def test_a_failure_that_the_design_no_longer_has_gives_way_to_the_topology():
     assert shown(at).stem == "topology"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_picture_is_rendered_only_when_it_is_shown_and_differs(counted):
     at = opened("en", sites("Kobe"), "why")
     assert counted == []
@@ -142,7 +141,7 @@ def test_the_words_are_shown_when_they_are_wanted():
     assert line in markdown(at).replace("\\", "")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_notice_stands_beside_pixels_that_cannot_show_japanese(language, monkeypatch):
     notice = phrase("screens.picture.png-glyphs", language)
@@ -153,7 +152,7 @@ def test_a_notice_stands_beside_pixels_that_cannot_show_japanese(language, monke
     assert notice not in markdown(at.run())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_a_renderer_the_browser_draws_and_that_is_said(monkeypatch):
     monkeypatch.setattr(drawings, "render", lambda dot, kind: None)
     at = opened("en", sites("Kobe"), "overview")
@@ -162,7 +161,7 @@ def test_without_a_renderer_the_browser_draws_and_that_is_said(monkeypatch):
     assert "download-dot" in {button.key for button in at.download_button}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_unknown_address_opens_the_overview():
     at = opened("en", example(FCI), "why")
     at.query_params["screen"] = "drawings"
@@ -171,8 +170,7 @@ def test_an_unknown_address_opens_the_overview():
     assert "SQL" in alt(at)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_an_adopted_variant_keeps_the_picture_of_its_card(counted):
     at = opened("en", example("sized-vmware-exit-2025"), "architecture")
     first, second, *_ = (image.proto.imgs[0].url for image in at.image)

@@ -49,8 +49,7 @@ def line_of(at: AppTest, topic: str, language: str):
     return expander
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_what_is_not_taken_as_planned_is_marked_and_explained(language: str) -> None:
     design = planned()

@@ -56,7 +56,7 @@ def test_only_web_addresses_become_links() -> None:
     assert link("a", "https://example.com/x(v=1)") == "[a](https://example.com/x%28v=1%29)"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_draft_gives_back_exactly_what_was_answered(language: str) -> None:
     blank = design_edits.blank_design(language)
@@ -68,7 +68,7 @@ def test_a_draft_gives_back_exactly_what_was_answered(language: str) -> None:
         assert intact_draft(draft_format.design_as_draft_text(design)) == design
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text", ["", "x", "[]", "{}", '{"file": "x", "unanswered": []}', "[" * 99999]
 )

@@ -40,8 +40,7 @@ HOSTILE = (
 )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_recommendation_follows_each_answer_at_once() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), "overview", unfold=True)
     assert "Back within 6 min" in text_in(at, "recommendation")
@@ -52,7 +51,7 @@ def test_the_recommendation_follows_each_answer_at_once() -> None:
     assert "1 server" in text_in(at, "order-and-risks")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_the_language_can_be_switched_without_losing_an_answer(path: Path) -> None:
     design = example(path.stem)
@@ -73,8 +72,7 @@ def test_the_language_is_the_browsers_at_first() -> None:
     assert "Hyper-V HA design advisor" in markdown(opened("en"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("path", thinned(EXAMPLES, 3), ids=lambda path: path.stem)
 def test_every_option_is_shown_with_its_verdict_in_words(path: Path, language: str) -> None:
@@ -103,7 +101,7 @@ def test_every_option_is_shown_with_its_verdict_in_words(path: Path, language: s
                 assert f"badge[{verdict}] {name}" in shown
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_reason_opens_to_its_guidance_how_sure_it_is_and_its_source() -> None:
     design = example("fci-on-vhd-set-2019")
     advice = advise(design, str(design.answers["as_of"]))
@@ -119,7 +117,7 @@ def test_each_reason_opens_to_its_guidance_how_sure_it_is_and_its_source() -> No
                 assert address.replace("(", "%28").replace(")", "%29") in shown
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_conflict_shows_both_sides() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"), details=True)
     shown = plain(markdown(at))
@@ -128,8 +126,7 @@ def test_a_conflict_shows_both_sides() -> None:
         assert plain(guidance()[side].text["en"]) in shown
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_hostile_names_stay_text_everywhere(language: str) -> None:
     design = example("fci-on-vhd-set-2019")
@@ -160,10 +157,9 @@ def assert_nothing_is_alive(at: AppTest) -> int:
     return len(met)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "seed", [*range(4), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(4, 8))]
+    "seed", [*range(4), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(4, 8))]
 )
 def test_any_design_can_be_shown(seed: int) -> None:
     design = random_design(seed)

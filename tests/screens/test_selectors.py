@@ -53,8 +53,7 @@ def unknown_keys(text, beginnings):
             yield key
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_name_of_streamlit_exists_in_its_front_end():
     words = streamlit_words()
     planted = '.stMain [data-testid="stGone"], [data-baseweb], [data-testid^=stSide], .stSide'
@@ -62,7 +61,7 @@ def test_every_name_of_streamlit_exists_in_its_front_end():
     assert [name for text in SOURCES.values() for name in unknown_names(text, words)] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_key_is_given_by_a_screen():
     beginnings = set(key_beginnings())
     assert [*unknown_keys(".st-key-header .st-key-gone-away", beginnings)] == ["gone-away"]

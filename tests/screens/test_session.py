@@ -74,7 +74,7 @@ def _answered(design: Design, place: Place, source: random.Random) -> Design:
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @settings(max_examples=60)
 @given(st.integers(0, 10**9))
 def test_undo_gives_back_the_design_before_and_redo_the_one_after(seed: int) -> None:
@@ -137,7 +137,7 @@ def test_clearing_forgets_the_history_too(state: State) -> None:
     assert not any("Hospital" in repr(value) for value in state.values())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_history_outlives_a_new_language() -> None:
     at = opened("ja")
     site = made_up_name("site", "ja", 1)
@@ -154,7 +154,7 @@ def test_the_history_outlives_a_new_language() -> None:
     assert design_of(at) == after
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_session_can_undo_what_another_did(language: str) -> None:
     first, other = opened(language), opened(language)

@@ -63,7 +63,7 @@ workloads:
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_replica_is_asked_for_and_refused_for_exchange_alone():
     at = opened("en", parse(MAIL).design, "fixed", answers=False)
     before = design_of(at)
@@ -78,8 +78,7 @@ def test_replica_is_asked_for_and_refused_for_exchange_alone():
     assert design_of(at) == before
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("event", ["site-loss", "host-loss"])
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_dialog_for_an_exception_says_that_it_is_unsupported(language, event):

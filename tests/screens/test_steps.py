@@ -50,8 +50,7 @@ def at_needs():
     return press(opened("en", LISTED, "locations", answers=False), "step-next")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_looking_at_every_screen_and_row_changes_nothing(language):
     design = example("fci-on-vhd-set-2019")
@@ -75,7 +74,7 @@ def click_needs(at):
     return at
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_tiers_come_with_a_second_location_and_not_with_opening_their_step():
     at = click_needs(opened("en", LISTED, "locations", answers=False))
     assert design_of(at) == LISTED
@@ -125,7 +124,7 @@ workloads:
     return at.text_input(key="tier-search").set_value(text).run()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("text", "expected"),
     [("ＴＥＳＴ", "2. TEST01, ｔｅｓｔ02"), ("ｶﾙﾃ", "1. EMR01"), ("emr", "1. EMR01")],
@@ -144,7 +143,7 @@ def test_lost_protection_is_said_before_and_after_a_move():
     assert "PROD01" not in warning
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("field", "entry"), [("name", "standard"), ("name", ""), ("tolerated.loss", "soon")]
 )
@@ -157,7 +156,7 @@ def test_a_bad_entry_leaves_the_tier_as_it_was(field, entry):
     assert design_of(at) == before
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_site_added_later_inherits_the_release_and_is_used():
     design = design_of(press(at_needs(), "step-back", "add-distant-site"))
     assert design.sites[1].answers == {"role": "dr", "host_release": "2025"}
@@ -182,7 +181,7 @@ def test_follow_up_questions_are_three_and_stay_when_answered():
     assert fields() == before
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_beside_the_overview_changes_its_rows_and_is_put_in_words():
     at = opened("en", LISTED, "overview")
     answer(at, key("en", "host_count", "site", "A"), "5")
@@ -211,7 +210,7 @@ def test_azure_takes_the_place_of_a_second_site():
     assert "Azure" in at.session_state["picture-last"].minified_svg_text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_names_stay_text_in_rows_bars_and_drawing():
     name = "<i>&[x](y)"
     design = with_site_or_workload_renamed(
@@ -237,8 +236,7 @@ def test_a_host_catalogue_is_checked_kept_and_taken_back():
     assert design_of(press(at, "host-models-reset")) == LISTED
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", [None, Design(), Design(sites=LISTED.sites)])
 def test_every_screen_opens_without_machines(design):
     at = opened("en", design, "machines", answers=False)
@@ -249,7 +247,7 @@ def test_every_screen_opens_without_machines(design):
     ] == ["SQL Server"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_storage_that_its_details_imply_is_shown_and_can_be_left_open_again():
     design = parse(
         "schema: 1\nsites: [{name: A, host_release: 2025, s2d: {drives: 6}}]\n"
@@ -266,7 +264,7 @@ def test_storage_that_its_details_imply_is_shown_and_can_be_left_open_again():
     assert design_of(at).sites[0].answers["s2d.drives"] == 6
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_fourth_step_asks_for_the_installed_memory_and_refuses_a_contradiction():
     installed, for_machines = (
         key("en", question, "site", "A", "main")

@@ -12,7 +12,7 @@ from tests.support.screens.screen_driver import answer, design_of, key, opened, 
 ZERO = stored("interval-zero-signed-by-1.5")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_file_with_an_interval_of_zero_opens_with_a_notice():
     at = opened("en", answers=False)
     uploaded(at, ZERO.encode())
@@ -20,7 +20,7 @@ def test_a_file_with_an_interval_of_zero_opens_with_a_notice():
     assert any("is treated as not specified" in plain(warning.value) for warning in at.warning)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fault_in_the_log_is_shown_when_the_file_opens():
     text = ZERO + "log:\n- {id: a, number: 1, about: {matter: memory, sites: [Leeds]}}\n"
     at = opened("ja", answers=False)
@@ -35,8 +35,7 @@ def test_a_draft_has_the_notice_too():
     assert [notice.path for notice in draft.notices] == ["second_copy.interval"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_field_reads_a_unit_or_names_the_cause():
     at = opened("en", parse(ZERO).design, unfold=True)
     field = key("en", "disk_gb", "workload", "Orders")

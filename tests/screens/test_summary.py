@@ -73,14 +73,14 @@ LEADS = {
 }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("stem", LEADS)
 def test_the_whole_design_is_told_in_a_sentence(stem: str, language: str) -> None:
     assert summary(opened(language, example(stem), "architecture")) == LEADS[stem][language]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_standalone_host_is_named_in_the_singular() -> None:
     design = example("two-workgroup-hosts-2022")
     design = design_with_changes(design, changes_at_site("Branch", {"host_count": 1}))
@@ -94,7 +94,7 @@ def test_what_is_open_is_not_claimed() -> None:
     assert "cluster not decided yet" in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_three_hundred_workloads_take_no_more_room_than_thirteen() -> None:
     few = opened("ja", one_site(**{f"WEB-{number:03}": {} for number in range(13)}))
     many = opened("ja", one_site(**{f"WEB-{number:03}": {} for number in range(300)}))
@@ -102,7 +102,7 @@ def test_three_hundred_workloads_take_no_more_room_than_thirteen() -> None:
     assert len(many.main.expander) == len(few.main.expander)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_before_the_required_answers_it_says_what_is_missing(language: str) -> None:
     design = design_edits.blank_design(language)
@@ -118,12 +118,12 @@ def test_before_the_required_answers_it_says_what_is_missing(language: str) -> N
         assert at.button(key="to-questions")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_there_is_no_last_change_before_anything_was_answered() -> None:
     assert last_change_lines(opened("en", one_site())) == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_last_change_names_the_answer_and_what_is_built_instead() -> None:
     at = opened("en", one_site())
     change(at, one_site({"host_count": 1}))
@@ -139,7 +139,7 @@ def test_the_last_change_names_the_answer_and_what_is_built_instead() -> None:
     assert "Main のホスト 3 台 → 1 台" in last_change(at)[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_split_and_a_merge_are_named() -> None:
     whole = one_site({"host_count": 6}, APP={"instances": 8, "memory": 8})
     split = answered(whole, MAIN, "clusters.max_hosts", 3)
@@ -150,7 +150,7 @@ def test_a_split_and_a_merge_are_named() -> None:
     assert "Main merged, hosts 3 + 3 → 6" in last_change(at)[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_that_turns_nothing_says_so() -> None:
     at = opened("en", one_site(APP={"tolerated.outage": 3600}))
     change(at, one_site(APP={"tolerated.outage": 7200}))
@@ -160,7 +160,7 @@ def test_an_answer_that_turns_nothing_says_so() -> None:
     assert "status, methods and order are the same" in listed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_further_unmet_requirement_changes_a_result_that_was_not_met_before() -> None:
     design = one_site(APP={"tolerated.outage": 0}, MAIL={"product": "exchange"})
     requested = answered(
@@ -175,7 +175,7 @@ def test_a_further_unmet_requirement_changes_a_result_that_was_not_met_before() 
     assert re.search(r"\(MAIL\): not met → ", last_change(at)[1])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_first_recommendation_is_no_change_of_an_earlier_one() -> None:
     design = design_edits.blank_design("en")
     site, workload = design_edits.site_and_workload_places(design)
@@ -186,7 +186,7 @@ def test_the_first_recommendation_is_no_change_of_an_earlier_one() -> None:
     assert (line, "What followed" in listed) == ("Last change", False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_open_stays_open_when_its_verdict_changes() -> None:
     at = opened("en", one_site())
     look_at(at, MAIN)
@@ -211,14 +211,14 @@ def test_what_is_open_stays_open_when_its_verdict_changes() -> None:
     assert expanded
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_japanese_status_has_one_voice() -> None:
     banner = opened("ja", one_site({"host_count": 1}), "overview").main.markdown[1].value
     assert "一部の要件を満たしていません。" in banner
     assert "である。" not in banner
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_closed_is_not_worked_out(monkeypatch: pytest.MonkeyPatch) -> None:
     def never(*_: object) -> str:
         raise AssertionError("reasons of an option that nobody opened")
@@ -228,7 +228,7 @@ def test_what_is_closed_is_not_worked_out(monkeypatch: pytest.MonkeyPatch) -> No
     look_at(at, Place("site", ("Yokohama",)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_name_for_the_cover_is_no_change_of_the_design() -> None:
     design = example("two-workgroup-hosts-2022")
     at = opened("en", design, "overview")

@@ -75,8 +75,7 @@ def test_a_decimal_comma_after_zero_is_no_thousands_separator():
         parse_cell_as_answer("measured.host_seconds", "0,500", "en")
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["typed", "chosen", "typed among all answers"])
 def test_the_value_of_a_preset_is_an_answer(way):
     at = at_tiers()
@@ -93,7 +92,7 @@ def test_the_value_of_a_preset_is_an_answer(way):
     assert workload.is_assumed("tolerated.loss")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_target_is_neither_confirmed_nor_left_behind():
     at = at_tiers()
     before = design_of(at)
@@ -106,7 +105,7 @@ def test_a_refused_target_is_neither_confirmed_nor_left_behind():
     assert at.button(key="step-next").click().run().container(key="step-body-fixed")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_entry_follows_a_new_name_and_goes_with_its_row():
     at = opened("en", parse(HEALTH_CHECK).design, "machines", answers=False)
     answer(at, key("en", "instances", "workload", "Apps", "main"), "80")
@@ -117,7 +116,7 @@ def test_a_refused_entry_follows_a_new_name_and_goes_with_its_row():
     assert at.button(key="step-next").click().run().container(key="step-body-locations")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refused_target_stays_when_the_language_changes():
     at = at_tiers()
     answer(at, RTO, "2 min")

@@ -17,7 +17,7 @@ from screens.session.design_edits import (
 from tests.support.screens.screen_driver import answer, asking, design_of, example, key, opened
 from tests.support.screens.widget_keys import key_of_place
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 STEM = "fci-on-vhd-set-2019"

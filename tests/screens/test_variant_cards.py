@@ -26,7 +26,7 @@ def takes(at: AppTest) -> list[str]:
     return [str(button.key) for button in at.button if str(button.key).startswith("take\n")]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_two_answers_bring_variants(language: str) -> None:
     at = answered(language)
@@ -37,7 +37,7 @@ def test_two_answers_bring_variants(language: str) -> None:
     assert phrase("proposals.row.why", language) in markdown(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_variant_is_adopted_as_in_python_and_can_be_taken_back() -> None:
     at = answered("en")
     before = design_of(at)

@@ -34,8 +34,7 @@ TODAY = datetime.date.today().isoformat()
 FCI = example("fci-on-vhd-set-2019")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() -> None:
     at = opened("en", FCI, "hand-over")
     at.button(key="open-sign").click().run()
@@ -62,7 +61,7 @@ def test_a_version_is_signed_and_the_overview_tells_later_what_is_different() ->
     assert "| Number of hosts (Main) | 3 | 4 |" in plain(markdown(at))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_hosts_of_another_release_are_compared_with_the_way_there(language: str) -> None:
     at = opened(language, FCI, "hand-over")
@@ -75,8 +74,7 @@ def test_hosts_of_another_release_are_compared_with_the_way_there(language: str)
     assert "Windows Server 2025" in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     at = opened("en", FCI, details=True)
     look_at(at, MAIN)
@@ -104,8 +102,7 @@ def test_an_option_is_taken_all_the_same_and_given_up_again() -> None:
     assert design_of(at).site("Main").overrides == ()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_ground_noted_on_the_screen_is_the_present_one() -> None:
     """Else each override would be said to have lost its ground at once."""
     at = opened("en", FCI, details=True)
@@ -119,7 +116,7 @@ def test_a_ground_noted_on_the_screen_is_the_present_one() -> None:
     assert overridden == {"overridden"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signed_versions_and_overrides_outlive_an_answer() -> None:
     site = replace(FCI.sites[0], overrides=(Override("witness", "disk", "x", "y"),))
     design = signed(recommended(replace(FCI, sites=(site,)), TODAY), "1.0", TODAY)
@@ -127,7 +124,7 @@ def test_signed_versions_and_overrides_outlive_an_answer() -> None:
     assert design_of(at) == design
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_compared_can_be_downloaded(monkeypatch: pytest.MonkeyPatch) -> None:
     files = {}
     monkeypatch.setattr(
@@ -143,7 +140,7 @@ def test_what_is_compared_can_be_downloaded(monkeypatch: pytest.MonkeyPatch) -> 
     assert "Windows Server 2025" in files["download-comparison"]().decode()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_signing_needs_a_new_name_and_a_signer() -> None:
     design = signed(advise(FCI, TODAY), "1.1", TODAY)
     at = opened("en", design, "hand-over")
@@ -160,8 +157,7 @@ def test_signing_needs_a_new_name_and_a_signer() -> None:
         assert design_of(at) == design
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_signing_dialog_counts_the_open_decisions_as_the_checklist_does() -> None:
     at = opened("en", with_new_workload_for_product(blank_design("en"), "other", "en"), "overview")
     heads = " ".join(each.proto.body for each in at.get("html"))

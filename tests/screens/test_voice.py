@@ -20,14 +20,13 @@ def plain_forms(text):
     return PLAIN_FORM.findall(re.sub("「[^「」]*」", "「」", text))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_sentence_has_its_polite_form():
     texts = (f"{ja}。" if place.startswith(CLAUSES) else ja for place, ja, _ in ALL)
     assert [ending for text in texts for ending in plain_forms(to_polite_japanese(text))] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_polite_already_stays_as_it_is():
     spoken = [to_polite_japanese(ja) for _, ja, _ in ALL]
     assert [text for text in spoken if to_polite_japanese(text) != text] == []
@@ -65,11 +64,10 @@ def shown(at):
     return [*texts, *(box.label for box in at.expander)]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     "stem",
-    [pytest.param("reference-design-2022", marks=pytest.mark.slow), "two-workgroup-hosts-2022"],
+    [pytest.param("reference-design-2022", marks=pytest.mark.release), "two-workgroup-hosts-2022"],
 )
 def test_no_screen_mixes_forms_of_speech_and_each_result_offers_the_download(stem):
     at, mixed = opened("ja", example(stem), details=True, answers=False), {}

@@ -7,7 +7,7 @@ import pytest
 
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 # in a process of its own: it must not have been made ready by other tests
@@ -45,7 +45,7 @@ print("ready")
 """
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_all_is_made_ready_beside_the_server_and_once() -> None:
     done = subprocess.run(
         [sys.executable, "-c", _MADE_READY],

@@ -21,7 +21,7 @@ from tests.support.screens.screen_driver import (
 )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_method_opens_to_its_chain_of_rules_and_draws_it():
     at = opened("en", design_with(APP), "why", answers=False)
     assert not at.image
@@ -31,7 +31,7 @@ def test_a_method_opens_to_its_chain_of_rules_and_draws_it():
     assert len(at.image) == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_further_decision_does_not_discourage_a_restore_that_meets_the_limits():
     backup = "offsite: {backup: yes, backup_hours: 24, lead_hours: 4, restore_mb_s: 200}"
     needs = ", disk_gb: 100, survive: {site: yes}, disaster: {outage: 72 h, loss: 48 h}}"
@@ -42,7 +42,7 @@ def test_a_further_decision_does_not_discourage_a_restore_that_meets_the_limits(
     assert restore.startswith(":green-badge[chosen]")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_replica_that_is_not_supported_is_not_shown_as_met():
     design = parse("""
 schema: 1
@@ -88,8 +88,7 @@ def test_one_notice_of_change_is_shown_at_a_time():
     assert notices() == ["last"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_markdown_comes_first_and_names_the_file_with_all_parts(monkeypatch):
     buttons = {}
     monkeypatch.setattr(

@@ -93,7 +93,7 @@ def test_only_the_open_table_is_worked_out(monkeypatch):
     assert tried == {("A", "host-loss")}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_beyond_twelve_subjects_a_list_replaces_the_pills(language):
     at = opened(language, one_site(**{f"W{number:02}": {} for number in range(11)}), answers=False)
@@ -104,7 +104,7 @@ def test_beyond_twelve_subjects_a_list_replaces_the_pills(language):
     assert "W07" not in str(at.query_params)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_edit_leads_to_the_limit_of_the_system():
     at = opened("en", example(REFERENCE), answers=False)
     at.button(key="edit-requirement-host-loss").click().run()
@@ -112,14 +112,14 @@ def test_edit_leads_to_the_limit_of_the_system():
     assert at.session_state["focus-workload"] == Place("workload", ("SQL-ERP",))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_limit_that_nobody_has_confirmed_is_marked():
     design = with_untiered_workloads_in_middle_tier(one_site(), "en")
     (requirement,) = (line for line in shown(opened("en", design)).splitlines() if "**RTO " in line)
     assert "(assumed)" in requirement
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_there():
     design = one_site(MAIL={"product": "exchange"})
     at = opened("en", design, answers=False)
@@ -137,7 +137,7 @@ def test_a_barred_method_is_overridden_from_its_row_and_the_exception_ended_ther
     assert not design_of(at).workload("MAIL").overrides
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_exception_that_contradicts_the_deployment_is_named_and_can_be_withdrawn():
     design = one_site(DB={"product": "sql-server", "deployment": "standalone"})
     exception = Override("guest_layer", "application", "Agreed", "Sato")
@@ -150,8 +150,7 @@ def test_an_exception_that_contradicts_the_deployment_is_named_and_can_be_withdr
     assert not design_of(at).workload("DB").overrides
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_an_exception_for_the_host_cluster_takes_the_partner_away_and_adds_no_server():
     at = opened("en", example(REFERENCE), answers=False)
     look_at(at, Place("workload", ("SQL-ERP",)))
@@ -171,7 +170,7 @@ def test_an_exception_for_the_host_cluster_takes_the_partner_away_and_adds_no_se
     assert "override-ground-changed" not in {finding.id for finding in advice.findings}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_subject_ends_with_its_requirements_and_notes_and_no_others():
     at = opened("en", example(REFERENCE), answers=False, parts=[REQUIREMENTS, NOTES])
     warning = "Data can be lost while synchronous commit is interrupted"  # of the database
@@ -196,7 +195,7 @@ def test_the_overview_says_what_was_not_checked():
     assert "Not checked" in shown(opened("en", one_site(), "overview", answers=False))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_first_step_is_edited_as_a_table_and_back():
     at = opened("en", example("two-workgroup-hosts-2022"), "machines", answers=False)
     assert not at.dataframe

@@ -34,7 +34,7 @@ def problems(pasted: Pasted) -> list[tuple[int, str, str]]:
     return [(line.number, line.name, two.code) for line in pasted.lines for two in line.problems]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("separator", [",", ";", "\t"])
 @pytest.mark.parametrize("seed", range(40))
 def test_what_is_saved_can_be_pasted_back(seed: int, separator: str) -> None:
@@ -199,8 +199,7 @@ def test_a_text_without_anything_changes_nothing(text: str) -> None:
     assert pasted.design == DESIGN
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_pasted_in_random_pieces_is_taken_or_left_line_by_line() -> None:
     text = workloads_as_csv(random_design(7, workloads=6), "en")
     for cut in range(0, len(text), 3):

@@ -39,7 +39,7 @@ def refused(reading: ParsedRows) -> list[tuple[int, str, str]]:
     return [(refusal.row, refusal.column, refusal.problem.code) for refusal in reading.refused]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 @each("seed", range(60))
 def test_there_and_back_is_the_identity(language: str, seed: int) -> None:
@@ -55,7 +55,7 @@ def test_there_and_back_is_the_identity(language: str, seed: int) -> None:
         assert (reading.design, reading.refused) == (design, ())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(30))
 def test_what_the_table_does_not_show_is_kept(seed: int) -> None:
     design = random_design(seed)

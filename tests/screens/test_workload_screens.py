@@ -44,8 +44,7 @@ def text_of(elements: Any) -> str:
     return plain("\n".join(element.value for element in elements))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_pasted_lines_are_added_in_one_step(language: str) -> None:
     at = screen(language)
@@ -81,7 +80,7 @@ def test_faulty_lines_stay_in_the_field_with_their_problems() -> None:
     assert at.button(key="workload-paste-take").disabled
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_button_says_what_it_does() -> None:
     at = screen()
     first = design_of(at).workloads[0].name
@@ -96,7 +95,7 @@ def test_the_button_says_what_it_does() -> None:
         assert at.button(key="workload-paste-take").label == label
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_text_outlives_another_screen_another_language_and_goes_when_it_is_cleared() -> None:
     at = screen()
     paste(at, "A\t\tSequel")
@@ -111,7 +110,7 @@ def test_the_text_outlives_another_screen_another_language_and_goes_when_it_is_c
     assert not at.warning
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_clear_everything_forgets_what_was_pasted() -> None:
     at = screen()
     paste(at, "Secret\t\tSequel")
@@ -122,7 +121,7 @@ def test_clear_everything_forgets_what_was_pasted() -> None:
         assert kept not in at.session_state
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_answer_is_set_for_several_and_taken_back() -> None:
     at = screen(part="several")
     paste_free = design_of(at)
@@ -146,7 +145,7 @@ def test_the_form_of_a_workload_is_one_choice_away() -> None:
     assert at.session_state["focus-workload"].names == (last,)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_table_shows_each_workload(language: str) -> None:
     at = screen(language)
@@ -158,7 +157,7 @@ def test_the_table_shows_each_workload(language: str) -> None:
     assert phrase("screens.workloads.count", language, count=len(design.workloads)) in markdown(at)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_file_is_what_can_be_pasted_back() -> None:
     at = screen()
     design = design_of(at)

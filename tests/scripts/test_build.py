@@ -7,7 +7,6 @@ import pytest
 from tests.support.inputs.filled_sheet import DESIGNS
 from tests.support.outputs.simulated_estate import GIB, changed
 
-pytestmark = pytest.mark.powershell
 WITNESSES = {"disk": "Physical Disk", "cloud": "Cloud Witness"}
 BASIC, VMFS = "{ebd0a0a2-b9e5-4433-87c0-68b6b72699c7}", "{aa31e02a-400f-11db-9590-000c2911d1b8}"
 

@@ -5,7 +5,6 @@ import pytest
 from tests.support.inputs.filled_sheet import DESIGNS
 from tests.support.outputs.simulated_estate import changed
 
-pytestmark = pytest.mark.powershell
 WRONG_VLAN = {"SwitchName": "Converged", "VlanSetting": {"AccessVlanId": 99}}
 DEVIATIONS = {
     "iscsi": [

@@ -7,7 +7,6 @@ from facts.design_file import parse
 from knowledge.search.proposals.variants import variants
 from tests.support.outputs.simulated_estate import changed
 
-pytestmark = pytest.mark.powershell
 INVENTORY = """VM,vCPU,Memory (GB),Disk (GB),OS,Cluster,Power
 dc01,2,4,80,Windows Server 2022,Prod,on
 dc02,2,4,80,Windows Server 2022,Prod,on

@@ -6,7 +6,7 @@ import pytest
 
 from knowledge.text.catalogue import LANGUAGES, wording_catalogue
 
-pytestmark = [pytest.mark.powershell, pytest.mark.parametrize("language", LANGUAGES)]
+pytestmark = pytest.mark.parametrize("language", LANGUAGES)
 NAMES = {"<primary>": "C1-RB.example.test", "<replica>": "C2-RB.example.test", "<own>": "AB2"}
 
 

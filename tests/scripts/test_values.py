@@ -2,13 +2,10 @@
 
 from copy import deepcopy
 
-import pytest
-
 from facts.design_file import parse
 from knowledge.search.proposals.variants import variants
 from tests.support.inputs.filled_sheet import DESIGNS
 
-pytestmark = pytest.mark.powershell
 LABELS = {
     "Name",
     "Site",

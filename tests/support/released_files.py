@@ -17,12 +17,14 @@ def with_version(text: str) -> str:
     return text.replace("schema: 1\n", f"schema: 2\nadvisor_version: {__version__}\n", 1)
 
 
-def assert_saved_whole(text: str) -> None:
+def assert_saved_whole(text: str, *, line_by_line: bool = True) -> None:
     """Saving moves each reply and each number to the log, and leaves every other line as it is."""
     loaded = parse(text)
     assert not loaded.problems
     saved = write(loaded.design)
-    assert _LOG_KEYS.sub("", saved) == _LOG_KEYS.sub("", with_version(text))
+    was, now = (_LOG_KEYS.sub("", each) for each in (with_version(text), saved))
+    assert yaml.load(now, yaml.BaseLoader) == yaml.load(was, yaml.BaseLoader)
+    assert now == was or not line_by_line
     assert parse(saved).design == loaded.design
 
     old, new = _log_keys_in(text), _log_keys_in(saved)

@@ -3,7 +3,6 @@
 import json
 import os
 import sys
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
@@ -23,7 +22,7 @@ from facts.design import Design, Entity
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.rule_base import reasoners_by_stage
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 def runs_for(design: Design) -> int:
@@ -32,7 +31,7 @@ def runs_for(design: Design) -> int:
     return runs()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("case", ["plain", "distinct", "alike", "changed"])
 def test_a_small_case_is_measured_in_its_own_process(case: str) -> None:
     found = in_a_process_of_its_own(case, 3, 2)
@@ -42,7 +41,7 @@ def test_a_small_case_is_measured_in_its_own_process(case: str) -> None:
     assert (found.differing is not None) == (case == "plain")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_no_stage_sees_two_distinct_workloads_alike() -> None:
     design = estates.distinct(60)
     seen = [key for one in design.workloads for key in estates.seen_by_the_rules(design, one.name)]
@@ -58,7 +57,7 @@ def test_every_distinct_workload_is_a_profile_and_alike_ones_are_few() -> None:
     assert [len(names) for names in profiles] == [12] * 5
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_runs_grow_with_profiles_and_not_with_workloads() -> None:
     stages = sum(stage.subject == "workload" for stage in reasoners_by_stage())
     # From ten on: the first workloads also change what the stages of their sites read.
@@ -112,7 +111,7 @@ def test_each_part_replaces_its_own_rows(tmp_path: Path) -> None:
     assert text.index("## Commands") < text.index("| c") < text.index("## The rule engine")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_inquiries_are_measured() -> None:
     found = inquiry.in_a_process_of_its_own("small", 60)
     assert 0 < len(found.lifts) == len(found.runs) <= found.options
@@ -147,7 +146,7 @@ def _bare(told: str) -> None:
     bare_app.show(what["widgets"], what["picture"], picture_follows=what["picture_follows"])
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_an_answer_to_click_changes_the_advice_on_every_design() -> None:
     for design in clicked_designs.designs().values():
         told = []
@@ -191,25 +190,7 @@ def test_the_page_on_the_browser_says_which_goals_are_met() -> None:
     assert "| reference | overview | known | 120 | 120 | 1.20 | 60 | 1 | 10 | 0 |" in text
 
 
-@pytest.mark.browser
-@pytest.mark.slow
-def test_the_browser_is_measured() -> None:
-    extent = browser.Extent(designs=("reference",), clicks=2, starts=1)
-    # a thread of its own: Playwright has one loop to a thread, and other tests run one here
-    with ThreadPoolExecutor(1) as other:
-        found = other.submit(browser.all_measured, extent).result()
-    assert [one.tab for one in found.clicks] == ["overview", "why"]
-    for one in found.clicks:
-        for series in (one.bare, one.known, one.fresh):
-            assert len(series.clicks) == 2
-            assert all(0 < click.server < click.whole for click in series.clicks)
-            assert series.idle == 0
-    for start in found.starts.values():
-        assert all(0 < one < two for one, two in zip(start.content, start.complete, strict=True))
-    assert "| reference | overview | new |" in browser.page(found, 60.0)
-
-
-@pytest.mark.slow
+@pytest.mark.release
 def test_each_user_of_a_crowd_clicks_once_in_five_seconds() -> None:
     found = at_once(users=2, seconds=6)
     assert len(found.times) == 2

@@ -85,7 +85,7 @@ def test_a_threshold_of_a_record_is_founded() -> None:
     assert what(with_rule(rule)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_what_bears_on_a_question_is_worked_out_anew_for_other_records() -> None:
     """Without the rule that asks for it, the house rule is read only where records disagree."""
     field = "house_rules_combined_clustering"
@@ -100,8 +100,7 @@ def test_what_bears_on_a_question_is_worked_out_anew_for_other_records() -> None
         assert structural_faults(disputed) == []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_row_without_its_record_is_told_and_does_no_harm() -> None:
     lost = {key: one for key, one in present().records.items() if key != "sql-own-copies"}
     base = replace(present(), records=lost)

@@ -17,7 +17,7 @@ from knowledge.reference.rules_by_record import (
 from knowledge.text.catalogue import LANGUAGES, phrase
 from tools.docs.guidance_files import covering, pages
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -61,7 +61,7 @@ def own_words(text: str) -> str:
     return CODE.sub("", LINK.sub(r"\1", "\n".join(lines)))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_record_stands_there_once_with_all_that_is_known_of_it(language: str) -> None:
     headings = re.findall(r"^### `(.+)`$", page(language), re.MULTILINE)
@@ -87,7 +87,7 @@ def test_every_record_stands_there_once_with_all_that_is_known_of_it(language: s
         assert (certainty[language] in entry) == (record.certainty == "unconfirmed"), record.id
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rule_stands_in_the_list_of_some_record(language: str) -> None:
     for record, told in sentences(language).items():

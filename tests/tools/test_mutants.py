@@ -21,7 +21,7 @@ from tools.verify_rules.rule_base_snapshot import in_place, present, topics
 from tools.verify_rules.run import verified
 from tools.verify_rules.static_checks import structural_faults
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 @cache
@@ -34,7 +34,7 @@ def drawn_today() -> list[Mutant]:
     return drawn(all_mutants())
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len(drawn_today()) >= 40
     assert {mutant.topic for mutant in drawn_today()} == {*topics()}
@@ -43,7 +43,7 @@ def test_every_kind_and_every_topic_has_its_mutants() -> None:
     assert len({mutant.id for mutant in all_mutants()}) == len(all_mutants())
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_mutant_is_another_rule_base_and_the_same_each_time() -> None:
     base = present()
     for mutant in drawn_today():
@@ -95,13 +95,13 @@ def test_a_rule_base_with_a_fault_is_not_mutated(monkeypatch) -> None:
         Judges()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_no_scenario_objects_to_a_rule_base_that_is_not_broken() -> None:
     judges = Judges()
     assert judges._scenarios({*range(judges.examples)}) == ""
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.usefixtures("no_page_as_main")
 def test_the_parts_of_the_verifier_find_what_the_whole_does() -> None:
     """The whole verification of a few mutants, one for each way to be caught or not."""

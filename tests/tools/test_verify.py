@@ -54,7 +54,7 @@ from tools.verify_rules.shrink import shrunk, smallest
 from tools.verify_rules.static_checks import implies, structural_faults
 from tools.verify_rules.tuple_coverage import covered
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -114,16 +114,16 @@ def test_today_nothing_is_wrong_with_the_structure() -> None:
     assert found_in(present()) == []
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_rows_of_two_sites_hold_every_pair() -> None:
     held, possible = covered(spaces()[1], covering_rows(spaces()[1]).rows)
     assert held == possible > 200_000
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     "space",
-    [spaces()[0], pytest.param(spaces()[1], marks=pytest.mark.slow)],
+    [spaces()[0], pytest.param(spaces()[1], marks=pytest.mark.release)],
     ids=lambda one: one.name,
 )
 def test_rows_are_designs_that_a_file_can_hold(space: Space) -> None:
@@ -290,7 +290,7 @@ def test_orphaned_conclusions_and_fields() -> None:
         assert any(part in told for part in what.split("|")), (one.name, told)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_record_that_is_lost_or_applied_by_nobody() -> None:
     lost = {key: one for key, one in present().records.items() if key != "layers-combine"}
     faults = found_in(replace(present(), records=lost))
@@ -305,7 +305,7 @@ def test_a_record_that_is_lost_or_applied_by_nobody() -> None:
     assert [one.what for one in faults] == ["nothing applies the record spare"]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_row_of_the_table_that_never_decides_and_a_question_that_nobody_reads() -> None:
     row = next(one for one in present().rows if one.deployments)
     shadowed = SupportRow(row.product, row.deployments[:1], row.option, "silent", row.record)
@@ -324,7 +324,7 @@ def test_a_row_of_the_table_that_never_decides_and_a_question_that_nobody_reads(
 # Planted faults that show in what is tried
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_contradiction_names_both_rules_and_a_small_design() -> None:
     against = rule("replica_needs_a_connection")
     merit = Merit(decision="second_copy", option="hyper-v-replica")
@@ -351,7 +351,7 @@ def test_a_contradiction_names_both_rules_and_a_small_design() -> None:
     assert faults[0].rules in quick
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_merit_that_an_answer_may_bar_is_no_contradiction() -> None:
     merit, barring = (
         rule("replica_copies_a_machine_for_the_site"),
@@ -368,7 +368,7 @@ def deployments(design: Design) -> set[object]:
     return {one.answers.get("deployment") for one in design.workloads}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_redundant_rule() -> None:
     settled = rule("deployment_settles_on_guest_cluster_not_nothing")
     again = replace(
@@ -385,7 +385,7 @@ def test_a_redundant_rule() -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_rule_that_never_fires() -> None:
     """Each condition can be met, and the two never meet: no product but SQL Server has an FCI."""
     dead = planted(
@@ -401,7 +401,7 @@ def test_a_rule_that_never_fires() -> None:
     assert ("planted",) in of_kind(never_fired(base, seen), "dead")
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_gap_and_the_smallest_design_that_shows_it() -> None:
     base = without("management_network_is_needed")
     claimed = ("network.management", "own-network")
@@ -505,7 +505,7 @@ def test_another_base_is_in_place_only_for_a_while() -> None:
     assert advise(shown, AS_OF) == before
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.usefixtures("no_page_as_main")
 def test_processes_make_no_difference() -> None:
     designs = designs_shown()[:90:4]
@@ -545,7 +545,7 @@ def test_a_fault_says_what_shows_it() -> None:
     assert "gap" in KINDS
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_quick_look_at_one_topic() -> None:
     assert verified(present(), topic="replica").faults == ()
     flipped = Objection(decision="second_copy", option="hyper-v-replica", level="discouraged")

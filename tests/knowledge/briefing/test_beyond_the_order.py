@@ -56,8 +56,7 @@ def unlicensed(advice):
     return vms_needing_own_product_licence(briefing_of(advice).blueprint)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("disk", "sold"), [(700, 20), (3100, 100), (10000, 200)])
 def test_the_bandwidth_that_a_cure_plans_is_a_sold_speed_and_a_condition(disk, sold):
     before = advised(others=ANNEX % 5, disk=disk, workload=f"product: other, {COPIED}")
@@ -84,7 +83,7 @@ def test_the_space_that_a_cure_states_for_an_existing_array_stays_a_decision():
     assert not to_arrange(advised(site=owned % 9000), "owned-storage")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_all_servers_of_a_new_exchange_system_are_named_as_unlicensed():
     advice = advised(others=ANNEX % 1000, workload=f"product: exchange, {COPIED}")
     # The group gets a second member at the main site and one at the other.
@@ -107,7 +106,7 @@ def test_existing_servers_windows_roles_and_replicas_raise_no_application_licenc
     assert not unlicensed(advice)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "is_added"), [("exchange, deployment: dag", True), ("other", False)]
 )
@@ -128,7 +127,7 @@ def test_what_s2d_assumes_is_not_said_of_a_standalone_host():
         assert (edition.names, edition.is_general) == (("Main",), is_general)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_off_site_backup_is_not_called_a_second_site():
     advice = advised(
         site="offsite: {backup: yes}", workload="product: other, second_copy: {back_to: longer}"
@@ -141,7 +140,7 @@ def test_an_off_site_backup_is_not_called_a_second_site():
     assert "拠点" not in assumption_text(blueprint, assumed, "ja")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_screen_counts_the_controller_that_is_added_at_a_plant():
     design = designed(
         others="- {name: Plant, host_release: 2025, host_count: 2, shared_storage: {iscsi: yes},"
@@ -153,7 +152,7 @@ def test_the_screen_counts_the_controller_that_is_added_at_a_plant():
     assert "4 VMs on host clusters" in plain(markdown(opened("en", design, "architecture")))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_totals_assumptions_and_licences_leave_nobody_out(seed):
     advice = random_advice(seed)

@@ -76,21 +76,19 @@ def check_against_the_rows(briefing):
                 assert cell.outage.worst == inf, recovery
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", SEEDS)
 def test_recoveries_agree_with_the_rows_of_ordinary_designs(seed):
     check_against_the_rows(briefing_of(random_advice(seed)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(40))
 def test_recoveries_agree_with_the_rows_whatever_is_answered(seed):
     check_against_the_rows(briefing_of(advise(random_design(seed), AS_OF)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", SEEDS)
 def test_every_system_is_in_one_row_that_holds_for_it(seed):
     briefing = briefing_of(random_advice(seed))
@@ -107,7 +105,7 @@ def test_every_system_is_in_one_row_that_holds_for_it(seed):
                 assert (cells, row.is_rest) == ({row.cell}, False)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", SEEDS)
 def test_every_vm_is_in_one_class_of_its_cluster(seed):
     briefing = briefing_of(random_advice(seed))

@@ -56,8 +56,7 @@ def values(line):
     return [value.value for value in line.values]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
     preview = hospital()
     loss, *_ = lost_protection(preview.before, preview.after)
@@ -73,7 +72,7 @@ def test_a_shorter_resiliency_period_costs_the_group_and_it_can_be_kept():
     assert "deployment" not in preview.kept.design.workload(DATABASE).answers, "it is adopted"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
     preview = hospital()
     ways = {line.about: [cell.way for cell in values(line)] for line in preview.methods[0].outcomes}
@@ -90,8 +89,7 @@ def test_the_lines_show_what_the_group_was_good_for_and_what_it_took():
     assert values(kept.risks[0])[-1].kind == "brief-faults-cause-restarts"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "words"), [("en", "would no longer be protected by"), ("ja", "保護対象から外れる")]
 )
@@ -99,7 +97,7 @@ def test_the_rationale_does_not_tell_that_a_proposal_is_given_up(language, words
     assert words not in report(hospital().before, language)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_looser_limit_costs_the_interval_that_the_rules_chose_and_it_can_be_kept():
     preview = after_answers("APP", {"disaster.loss": 3600})
     (loss,) = lost_protection(preview.before, preview.after)
@@ -121,13 +119,13 @@ def test_a_weaker_method_that_is_asked_for_is_a_loss_with_nothing_to_keep():
     assert preview.kept is None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_more_protection_is_no_loss():
     preview = hospital()
     assert lost_protection(preview.after, preview.before) == ()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_change_has_no_lines():
     before = hospital().before
     preview = preview_change(before, recommended(HOSPITAL, AS_OF))
@@ -135,8 +133,7 @@ def test_no_change_has_no_lines():
     assert not preview.has_consequences
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(6))
 def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(seed):
     source = random.Random(seed)
@@ -166,8 +163,7 @@ def test_every_difference_in_the_order_has_a_line_and_what_is_kept_is_not_lost(s
             assert all(line.label and line.entries[0].is_changed is False for line in lines)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("outage", [14_400, 0], ids=["all is met then", "another miss remains"])
 def test_in_a_large_design_a_cure_gives_up_the_proposed_group_untold(outage):
     answers = {"site": SITE, "product": "other", "memory": 2, "processors": 1, "disk_gb": 20}

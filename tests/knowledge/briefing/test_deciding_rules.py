@@ -27,6 +27,7 @@ from knowledge.text.deciding_rules import (
     explain_system_method,
 )
 from tests.support.finished_designs import finished
+from tests.support.long_proofs import thinned
 from tests.support.paths import ROOT
 from tests.support.random_designs import random_design
 from tests.support.random_systems import AS_OF
@@ -54,7 +55,7 @@ def picked(rules):
     return [(rule.side, rule.record) for rule in rules]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rule_against_a_restart_comes_first_where_the_limit_is_under_two_minutes():
     table = table_of(advice_on(URGENT))
     rules = picked(deciding_rules_for_system(table, Event.HOST))
@@ -84,7 +85,7 @@ def test_a_ban_of_the_vendor_is_named_with_the_product():
     assert "Exchange" in ban.premise
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_unrelated_servers_are_explained_although_a_trial_divides_them():
     design = load(ROOT / "examples" / "sized-vmware-exit-2025.yaml").design
     rules = deciding_rules_for_system(table_of(recommended(design, AS_OF), "Files"), Event.SITE)
@@ -108,7 +109,7 @@ def test_only_what_the_user_wrote_is_called_stated():
     assert origin(taken) is ChosenBy.RULES
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_verb_gives_the_same_rules(language):
     advice = advice_on(URGENT, "2025")
@@ -126,9 +127,8 @@ def test_the_verb_gives_the_same_rules(language):
             assert f"{rule.statement} [{rule.records[0]}]" in told
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 2))
 def test_the_rules_are_few_and_have_fired(seed):
     advice, language = recommended(random_design(seed, workloads=2), AS_OF), LANGUAGES[seed % 2]
     table, site = table_of(advice, advice.design.workloads[0].name), advice.design.sites[0].name

@@ -39,21 +39,21 @@ def test_a_site_without_a_target_is_neither_met_nor_missed_and_a_full_disk_is_no
     assert (load.value, load.standing) == ("Memory 25 %", None)  # 100 GB on two hosts of 200
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_disk_space_is_the_load_if_it_is_what_misses():
     *_, load = figures(disk=1000)
     assert load.value.startswith("Disk ")
     assert load.standing is DisplayStatus.NOT_MET
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_vms_without_room_are_counted_instead_of_timed():
     host, _, load = figures(memory=40)
     assert (host.value, host.note) == ("Not met: 4 VMs", "no room for all VMs")
     assert (load.value, load.standing) == ("Memory 125 %", DisplayStatus.NOT_MET)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_vms_that_need_not_survive_their_site_keep_a_time_out_of_the_figure():
     replicated = "- {name: ERP, site: A, product: other, memory: 8, disaster: {outage: 4 h}}"
     _, site, _ = figures(site="- {name: B, role: dr, host_release: 2025}", workload=replicated)
@@ -61,7 +61,7 @@ def test_vms_that_need_not_survive_their_site_keep_a_time_out_of_the_figure():
     assert "the others are back within 1 h" in site.note
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(12))
 def test_no_figure_is_better_than_a_requirement_of_its_incident(seed):
     briefing = briefing_of(random_advice(seed))

@@ -41,7 +41,7 @@ def defaults(advice):
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entity", "name", "question", "value"),
     [
@@ -61,8 +61,7 @@ def test_a_default_is_listed_until_it_is_stated(entity, name, question, value):
     assert (question, name) not in defaults(advised(**{entity: answer}))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", ["iscsi", "smb3"])
 def test_reservations_are_assumed_for_the_disks_of_hosts_and_ordered_for_any_cluster(storage):
     text = in_one(advised(storage=storage), "en")
@@ -76,7 +75,7 @@ def test_mixed_vendors_assume_a_partner_for_each_host():
     assert ("host_partners", "Office") not in defaults(advised())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 3, 4])
 def test_no_other_answer_to_an_unlisted_default_refuses_what_is_built(seed):
     advice = random_advice(seed, 1)

@@ -83,8 +83,7 @@ def test_a_restart_on_specified_or_existing_hosts_is_told(site):
     assert loss.effect_was.own_way is Way.RESTART
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_refused_method_is_not_named_as_its_own_next_best(language):
     text = """

@@ -31,7 +31,7 @@ def test_every_second_copy_is_a_safeguard_with_a_sentence():
     assert all(f"why_design.copy.{safeguard}" in wording_catalogue() for safeguard in SAFEGUARDS)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_safeguards_agree_with_the_recovery_from_the_loss_of_the_site(seed):
     advice = random_advice(seed)
@@ -46,7 +46,7 @@ def test_safeguards_agree_with_the_recovery_from_the_loss_of_the_site(seed):
             assert NEEDED[recovery.own_way] in protection.safeguards
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_system_fares_worse_than_the_worst_case(seed):
     briefing = briefing_of(random_advice(seed))
@@ -65,7 +65,7 @@ def test_no_system_fares_worse_than_the_worst_case(seed):
         assert recovery.own_way.severity_rank <= cases["site", site].way.severity_rank
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS[:6])
 def test_the_acceptance_tests_expect_the_way_of_summary(seed):
     advice = random_advice(seed)

@@ -25,6 +25,7 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.chains import explain_method
 from knowledge.text.search.methods import method_row_texts
 from tests.support.finished_designs import finished
+from tests.support.long_proofs import thinned
 from tests.support.paths import ROOT
 from tests.support.random_systems import AS_OF, random_advice, random_systems
 
@@ -52,8 +53,7 @@ def rows_in_rationale(section, advice):
     return [row for block in blocks for row in block.rows[1:]]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_restart_that_may_be_too_slow_is_at_risk_and_json_keeps_its_value():
     advice = recommended(load(ROOT / "examples" / "reference-design-2022.yaml").design, AS_OF)
     restart = table_of(advice, "MAIL").method_row(Event.HOST, "host-cluster")
@@ -75,9 +75,8 @@ def test_a_restart_of_2_to_6_minutes_is_rated_by_the_limit(outage, rating):
     assert method_rating(table.method_row(Event.HOST, "host-cluster")) is rating
 
 
-@pytest.mark.long_repeats(keep_every=10)
-@pytest.mark.sweep
-@pytest.mark.parametrize("outage", ["1 min", "4 min", "30 min", "4 h"])
+@pytest.mark.slow
+@pytest.mark.parametrize("outage", thinned(["1 min", "4 min", "30 min", "4 h"], 10))
 @pytest.mark.parametrize("product", ["sql-server", "exchange", "ad-domain-controller", "other"])
 def test_a_method_has_the_same_verdict_in_every_output(product, outage):
     advice = advice_on(product, outage)
@@ -99,8 +98,7 @@ def test_a_method_has_the_same_verdict_in_every_output(product, outage):
         assert explain_method(advice, methods[label], "en").conclusion.endswith(f": {word}")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(12))
 def test_so_has_each_method_of_a_random_system(seed):
     advice = random_advice(seed)
@@ -127,8 +125,7 @@ def test_a_restart_is_not_said_to_meet_its_limit_while_sizes_are_missing():
     assert reason(sized.replace("memory: 16, ", "")).startswith("It can meet RTO 1 h, but sizes")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(12))
 def test_no_method_is_said_to_meet_what_its_assessment_leaves_in_doubt(seed):
     design, source = random_systems(seed, 4), random.Random(seed)
@@ -155,7 +152,7 @@ def test_standalone_hosts_are_not_enough_for_a_limit_that_only_a_restart_keeps()
     assert ratings == [Rating.CHOSEN, Rating.POSSIBLE, Rating.NOT_ENOUGH]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("outage", ["10 min", "30 min", "4 h"])
 def test_a_variant_has_the_same_verdict_in_every_output(outage):
     proposal = propose(parse(DESIGN % ("", "other", outage)).design, AS_OF)

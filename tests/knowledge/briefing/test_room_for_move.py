@@ -51,8 +51,7 @@ def test_a_vm_counts_with_its_used_space_if_that_is_known():
     assert full - thin == pytest.approx(4.3, abs=0.1)  # 4,000 GB
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_summary_states_the_shortfall_and_nothing_else_changes():
     tight, roomy = advised(kept(16000)), advised(kept(30000))
     summary, _, rest = report(tight, "en").partition("\n## 2.")

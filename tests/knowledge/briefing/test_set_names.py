@@ -145,7 +145,7 @@ def is_in_part(part, entity, vm):
     return texts - details <= {entity.answers["site"]} and (not details or bool(details & own))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_a_name_covers_exactly_its_set_and_counts_it(seed):
     source = random.Random(seed)

@@ -18,14 +18,14 @@ from knowledge.text.catalogue import phrase
 from knowledge.text.chains import explain_decision, explain_option
 from knowledge.text.search.methods import method_row_texts
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 from tests.support.paths import ROOT
 from tests.support.random_systems import random_advice
 from tests.support.screens.screen_driver import example
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 6))
 def test_every_option_has_a_short_chain_with_premises_first(seed):
     advice, language = random_advice(seed, 2), ("en", "ja")[seed % 2]
     for decision in advice.decisions:
@@ -41,7 +41,7 @@ def test_every_option_has_a_short_chain_with_premises_first(seed):
                 fired.add(reason.id)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 2, 4])
 def test_short_and_full_text_give_the_verdict_of_the_table(seed):
     advice = random_advice(seed, 2)
@@ -65,7 +65,7 @@ def test_the_verb_tells_only_what_bears_on_the_option(capsys):
     assert "WEB-PORTAL" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_storage_of_a_standalone_recovery_host_is_explained_by_its_platform():
     advice = recommended(example("sized-small-firm-2025"), AS_OF)
     chain = explain_decision(advice, advice.decision("host_storage", "Branch"), "en")

@@ -46,7 +46,7 @@ def decided(advice):
     return [finding for decision in customer_decisions_for(advice) for finding in decision.findings]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("processors", ["other-makers", "other-generations"])
 def test_mixed_processor_vendors_are_in_summary(processors):
     advice = advised(f"{CLUSTER}, host_processors: {processors}", f"name: A, site: Town, {APP}")
@@ -54,7 +54,7 @@ def test_mixed_processor_vendors_are_in_summary(processors):
     assert ("Intel and AMD" in asked) == (processors == "other-makers")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_resiliency_period_is_the_cure_in_the_decision_and_among_the_risks():
     advice = advised(CLUSTER, f"name: A, site: Town, {APP}, tolerated: {{outage: 200 s}}")
     (missed,) = of_kind(advice, kinds.Missed)
@@ -79,8 +79,7 @@ def test_a_controller_whose_peer_takes_over_waits_for_no_operator(has_peer):
         assert (finding in {risk.kind for risk in risks_of(advice)}) != has_peer
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_two_controllers_at_one_site_are_not_called_the_only_one():
     logon = f"name: Logon, site: Town, product: ad-domain-controller, instances: 2, {REPLICATED}"
     advice = advised(CLUSTER, f"{logon}, deployment: standalone", other=f"role: dr, {ONE_HOST}")
@@ -88,8 +87,7 @@ def test_two_controllers_at_one_site_are_not_called_the_only_one():
     assert "only domain controller" not in str(rows(report(advice, "en"), "What to do"))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("is_copied", [False, True])
 def test_a_site_whose_loss_stops_another_is_in_summary(is_copied):
     copy = f", {REPLICATED}" if is_copied else ""
@@ -130,7 +128,7 @@ def test_a_risk_is_a_decision_if_it_has_choices():
     assert concerned["replica-like-asynchronous-mirroring"] == {"DB", "App"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", ["", ", wishes: {witness: disk}"])
 def test_a_cluster_in_operation_is_asked_for_its_witness_unless_that_is_stated(witness):
     advice = advised(f"{CLUSTER}, standing: yes{witness}", f"name: A, site: Town, {APP}")
@@ -146,8 +144,7 @@ def test_traits_are_those_of_known_findings():
     assert named <= consequences_by_finding().keys()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(6))
 def test_each_miss_is_in_one_decision_and_no_decision_contradicts_the_table(seed):
     advice = random_advice(seed, 4)

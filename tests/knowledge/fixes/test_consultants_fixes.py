@@ -30,7 +30,7 @@ CONTROLLER = {"host_count": 1, "host_roles": "domain-controller"}
 
 
 def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.sweep)
+    return pytest.param(*values, marks=pytest.mark.slow)
 
 
 def fixed(design):
@@ -72,8 +72,7 @@ def test_log_shipping_is_still_refused_beside_another_copying_deployment():
     assert assess(design_of([MAIN, DR], [DIRECTORY, data], [LINK])).status == "not-met"
 
 
-@pytest.mark.long_repeats(keep_every=6)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "mended"),
     [
@@ -102,8 +101,7 @@ def test_a_pool_is_mended_and_not_replaced(site, mended):
     assert mended.items() <= result.advice.design.site("Main").answers.items()
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_preferred_pool_is_offered_with_the_release_that_it_needs():
     design = design_of([MAIN | CAMPUS | {"wishes": {"host_storage": "s2d"}}], [DIRECTORY, TILLS])
     decision = misses(assess(design))[0].id
@@ -111,8 +109,7 @@ def test_a_preferred_pool_is_offered_with_the_release_that_it_needs():
     assert ("s2d", "2025") in {(own.storage.kind, own.host.release) for own in clusters}
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "others"),
     [
@@ -137,8 +134,7 @@ def test_one_fix_removes_the_blocker_and_clusters_two_hosts(site, others):
         assert blueprint.sites["Main"].outside_controller
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("today", "old_hosts", "new_hosts"),
     # VMs of 2016 have version 8.0, which 2025 runs. It does not run the 5.0 of 2012 R2.
@@ -155,8 +151,7 @@ def test_an_added_site_runs_a_supported_release(today, old_hosts, new_hosts):
     assert old_hosts == new_hosts or "keep-machine-version" in tasks
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "processors", "memory"),
     [
@@ -185,7 +180,7 @@ def test_an_oversized_vm_does_not_order_a_host_for_every_vm():
     assert 0 < with_big <= without + 2  # a host of its own, and the reserve on that
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_large_full_hosts_get_another_host():
     site = MAIN | {"host_count": 2, "host_cores": 16, "host_installed_memory": 1024}
     apps = APPS | {"memory": 64, "instances": 28}
@@ -203,7 +198,7 @@ def test_memory_grows_to_the_next_sold_size_that_survives_a_host(question):
     assert (cluster.hosts, cluster.host.memory_gb) == (3, memory_for_machines(192))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_new_hosts_get_a_size_of_the_designs_own_models():
     models = "[{name: Ours, sockets: 1, cores_per_socket: 16, memory_gb: [128, 288]}]"
     site = MAIN | ARRAY | {"host_count": 2, "host_installed_memory": 128}
@@ -212,7 +207,7 @@ def test_new_hosts_get_a_size_of_the_designs_own_models():
     assert cluster_at(fixed(parse(write(design)).design)).host.installed_memory_gb == 288
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("media", "today", "disk_gb", "larger"),
     [("all-flash", 1920, 7000, 3840), ("hdd-and-cache", 4000, 14000, 8000)],
@@ -227,8 +222,7 @@ def test_larger_drives_have_a_sold_size(media, today, disk_gb, larger):
     assert {result.status for result in results} == {"met"}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("route", ["one way", "both ways", "with backups", "Azure"])
 def test_one_fix_widens_a_link_that_has_a_tenth_of_its_need(route):
     # 10 % of 4,000 GB in 8 hours are over 110 Mbps.

@@ -36,7 +36,7 @@ def warnings(advice):
     return {noted_name(noted, "en") for noted in serious if noted.status == "firm"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload", "brings_risks"),
     [
@@ -58,7 +58,7 @@ def test_a_cure_meets_its_row_and_names_every_new_warning(site, workload, brings
     assert ("We discourage a guest cluster on a host cluster" in text) == (two_layers in new)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refusal_names_what_would_still_discourage_the_option():
     site = "host_count: 3, shared_storage: {s2d: yes}, wishes: {pool_resiliency: dual-parity}"
     advice = advice_on(site, "product: other")
@@ -95,8 +95,7 @@ def test_no_release_is_offered_that_another_guest_of_a_large_design_is_too_old_f
     assert cure_for_row(advice, row) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_refusal_has_the_same_reason_on_an_excerpt(monkeypatch):
     wish = f"{SIZED}, survive: {{site: yes}}, disaster: {{outage: 1 min}}"
     workload = f"{wish}, wishes: {{second_copy: backup-restore}}"

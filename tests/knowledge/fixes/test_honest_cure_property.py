@@ -26,8 +26,9 @@ from tests.support.jobs.cures import (
     decisions_on_rows,
     saved_after,
 )
+from tests.support.long_proofs import thinned
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 MINUTE, HOUR = 60, 3600
 PRODUCTS = ("other", "other", "file-server", "sql-server", "exchange", "oracle-database")
@@ -188,9 +189,12 @@ def identity(row):
     return (row.workload, row.event, row.measure) if row.workload else row.key
 
 
-@pytest.mark.long_repeats(keep_every=12)
 @pytest.mark.parametrize(
-    "seed", [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= QUICK)) for seed in range(ALL)]
+    "seed",
+    thinned(
+        [pytest.param(seed, marks=[pytest.mark.release] * (seed >= QUICK)) for seed in range(ALL)],
+        12,
+    ),
 )
 def test_a_cure_is_honest(seed):
     text, advice = write(random_design(seed)), advice_for(seed)
@@ -214,7 +218,6 @@ def test_a_cure_is_honest(seed):
             assert not rows or missed & rows, rows
 
 
-@pytest.mark.long_sweep
 def test_the_designs_have_cures_of_every_kind():
     cures = [fix for seed in range(QUICK) for fix in cures_of_plan(advice_for(seed))]
     entities = {point.entity for fix in cures for point in fix.found_by_cures}

@@ -57,8 +57,7 @@ def site_rows(advice, name):
 # --- today's value stays ---
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "values", "task"),
     [
@@ -84,8 +83,7 @@ def test_a_faster_line_is_ordered_built_and_named_in_summary(language, values, t
     assert task in build_steps(after, language)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "verdict"),
     [
@@ -105,23 +103,21 @@ def test_the_design_is_met_once_the_line_is_raised(language, verdict):
     assert verdict in summary_chapter(after, language)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_planned_change_is_named_among_other_conditions():
     after = after_first_cure(advice_on(hourly_jobs()))
     assert "from 1 h to 30 min" in design_status_text(briefing_of(after), "en")
     assert "the vendor confirms what its replication achieves" in summary_chapter(after)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_line_that_is_fast_enough_today_is_neither_ordered_nor_a_change():
     advice = advice_on(text_of("hospital-with-standard-edition"))
     assert Kind.LINE not in {item.kind for item in assessment_of(advice).order_items}
     assert "Mbps" not in summary_chapter(advice)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_more_space_on_owned_storage_is_ordered():
     after = after_first_cure(advice_on(text_of("owned-storage-too-small")))
     site = after.design.site("A")
@@ -175,7 +171,7 @@ def test_more_cores_take_more_licences():
     assert {item.kind: item.count for item in order} == {Kind.UPGRADE: 3, Kind.WINDOWS_LICENCE: 24}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_setting_is_a_task_and_no_purchase():
     advice = in_operation("{resiliency_period: 10-seconds}")
     assert not assessment_of(advice).order_items
@@ -195,8 +191,7 @@ workloads:
 REPLICA = "wishes: {second_copy: hyper-v-replica, replica_interval: 15-minutes}"
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload", "question", "today"),
     [
@@ -234,7 +229,7 @@ def test_a_cure_at_a_site_in_operation_is_work_still_to_do(site, workload, quest
 # --- another vendor's replication ---
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "state"), [([], Ownership.NEW), ([OWNED_PRODUCT], Ownership.OWNED)]
 )
@@ -256,9 +251,8 @@ def hourly_jobs(count=0):
     return text + "".join(f"- {{name: W{n}, product: other, {sized}}}\n" for n in range(count))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("further", [0, pytest.param(20, marks=pytest.mark.sweep)])
+@pytest.mark.slow
+@pytest.mark.parametrize("further", [0, pytest.param(20, marks=pytest.mark.slow)])
 def test_one_cure_shortens_the_interval_of_every_system_that_misses_its_limit(further):
     advice = advice_on(hourly_jobs(further))
     assert len(decisions_on_rows(advice)) == 1
@@ -275,8 +269,7 @@ def test_one_cure_shortens_the_interval_of_every_system_that_misses_its_limit(fu
 # --- no requirement is weakened ---
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_second_building_does_not_survive_a_site_that_has_another_beside_it():
     advice = advice_on(text_of("campus-beside-a-far-site"))
     rows = site_rows(advice, "DB")
@@ -303,8 +296,7 @@ def test_two_buildings_without_another_place_survive_the_loss_of_one(replacement
     assert {(row.status, row.one_location) for row in rows} == {(Status.MET, True)}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_loss_over_a_far_line_is_not_cured_by_a_second_building():
     advice = advice_on(text_of("no-loss-over-a-far-line"))
     (decision,) = decisions_on_rows(advice)
@@ -327,8 +319,7 @@ workloads:
 """
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_second_building_is_offered_as_a_concession_where_nothing_else_is_fast_enough():
     advice = advice_on(ONE_SITE % "10 min")
     (decision,) = plan_of(advice).decisions
@@ -342,7 +333,7 @@ def test_a_second_building_is_offered_as_a_concession_where_nothing_else_is_fast
     assert "建物 1 棟の被災に限る" in choice_instruction(advice, decision, choice, "ja")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_another_site_comes_before_a_second_building():
     after = after_first_cure(advice_on(ONE_SITE % "4 h"))
     assert {(row.status, row.one_location) for row in site_rows(after, "App")} == {
@@ -350,23 +341,21 @@ def test_another_site_comes_before_a_second_building():
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_cure_drops_the_recovery_points_of_exchange():
     advice = advice_on(text_of("exchange-with-recovery-points"))
     assert "availability group" not in decisions_in_words(advice, "en")[0].advice_in_full
     assert not cures_of_plan(advice)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exchange_without_recovery_points_is_cured_by_a_group():
     advice = advice_on(text_of("exchange-with-recovery-points", ("back_to: longer, ", "")))
     assert "database availability group" in decisions_in_words(advice, "en")[0].advice_in_full
     assert assessment_of(after_first_cure(advice)).status is Status.MET
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_way_out_leaves_a_third_site_without_its_copy():
     advice = advice_on(text_of("third-copy-of-storage-replica"))
     way_out = decisions_in_words(advice, "en")[0].advice_in_full
@@ -388,7 +377,7 @@ def test_a_third_copy_by_hyper_v_replica_is_plainly_met():
 # --- a better edition ---
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_enterprise_cures_a_database_whose_standard_edition_lags():
     advice = advice_on(text_of("hospital-with-standard-edition"))
     (decision,) = decisions_on_rows(advice)
@@ -400,14 +389,13 @@ def test_enterprise_cures_a_database_whose_standard_edition_lags():
     assert not any(row.one_location for row in site_rows(after, "電子カルテDB"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_database_with_enterprise_needs_no_cure():
     advice = advice_on(text_of("hospital-with-standard-edition", ENTERPRISE))
     assert briefing_of(advice).overall_status is DisplayStatus.MET
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_better_edition_of_owned_licences_is_ordered():
     owned = ("daily_change_percent: 5", "daily_change_percent: 5\n  existing: {sql_licences: yes}")
     after = after_first_cure(advice_on(text_of("hospital-with-standard-edition", owned)))
@@ -426,8 +414,7 @@ BACK = (
 )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "short_sites"),
     [([], 1), ([BACK], 1), ([BACK, ("{iscsi: yes},", "{iscsi: yes}, volume_gb: 4400,")], 2)],
@@ -450,7 +437,7 @@ def test_a_replica_site_with_enough_disk_is_plainly_met():
     assert briefing_of(advice).overall_status is DisplayStatus.MET
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_slow_line_is_one_step_and_the_system_that_needs_more_than_the_line_another():
     advice = advice_on(text_of("hospital-with-slow-line"))
     assert len(decisions_on_rows(advice)) == 2
@@ -459,7 +446,7 @@ def test_a_slow_line_is_one_step_and_the_system_that_needs_more_than_the_line_an
     assert "Enterprise" in system.advice_in_full
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_way_out_by_a_second_building_is_called_a_concession():
     advice = advice_on(ONE_SITE % "10 min")
     (refusal,) = worded_refusals(advice, "en")

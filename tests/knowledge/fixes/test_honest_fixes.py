@@ -11,6 +11,7 @@ from knowledge.estate.planning.build import blueprint_of
 from knowledge.plan.planning import plan_of
 from knowledge.search.changes import Point, answer_at, design_with_changes
 from tests.support.jobs.plans import EXAMPLES, advice_on_faulty, after_plan, faulty, reopened
+from tests.support.long_proofs import thinned_product
 
 
 def facts_of(advice):
@@ -56,10 +57,12 @@ def strained(design, how):
     return design_with_changes(replace(design, signed=()), changes)
 
 
-@pytest.mark.sweep
-@pytest.mark.long_repeats(keep_every=8)
-@pytest.mark.parametrize("how", ["rpo", "rto", "bandwidth"])
-@pytest.mark.parametrize("path", sorted(EXAMPLES.glob("*.yaml")), ids=lambda path: path.stem)
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("path", "how"),
+    thinned_product(sorted(EXAMPLES.glob("*.yaml")), ["rpo", "rto", "bandwidth"], every=8),
+    ids=lambda value: getattr(value, "stem", None),
+)
 def test_a_fix_invents_nothing(path, how):
     advice = assess(strained(load(path), how)).advice
     after = plan.after if (plan := plan_of(advice)) else advice
@@ -70,15 +73,14 @@ def test_a_fix_invents_nothing(path, how):
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_slow_link_is_widened_and_the_sites_stay_apart():
     (step,) = plan_of(advice_on_faulty("slow-link-to-osaka")).decisions
     assert [point.question for point in step.best_fix.changed_answers] == ["replica_mbps"]
     assert set(blueprint_of(step.best_fix.after).sites) == {"Tokyo", "Osaka"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_stateful_vm_gets_the_quickest_restart_and_no_partner():
     (step,) = plan_of(advice_on_faulty("stateful-vm-in-a-hurry")).decisions
     # 120 s for the restart, after a wait of 10 s or of 240 s.
@@ -90,8 +92,7 @@ def test_a_stateful_vm_gets_the_quickest_restart_and_no_partner():
         choose(faulty("stateful-vm-in-a-hurry"), step.id, "cure")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stem", "edits", "question"),
     [
@@ -109,16 +110,14 @@ def test_an_option_that_needs_a_fact_comes_second_and_leaves_a_condition(stem, e
     assert question in {own.key.question for one in briefing.conditions for own in one.changes}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cheaper_copy_does_not_cost_the_other_vms_their_cluster():
     blueprint = after_plan(faulty("file-copies-too-slow")).assessment.blueprint
     assert blueprint.clusters_at("Main")[0].clustered
     assert blueprint.workloads["Shares"].copy.kind == "hyper-v-replica"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "seconds", "copy"),
     [
@@ -156,7 +155,7 @@ def test_a_shortage_does_not_make_a_host_the_fix_for_a_missing_witness():
     assert told_changes(design) == [{"wishes.witness": "disk"}, {"host_installed_memory": 192}]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_express_gets_the_smallest_edition_that_has_an_availability_group():
     design = faulty(
         "stateful-vm-in-a-hurry",
@@ -165,8 +164,7 @@ def test_express_gets_the_smallest_edition_that_has_an_availability_group():
     assert after_plan(design).advice.design.workload("MES").answers["sql_edition"] == "standard"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_replica_is_sent_no_more_often_than_its_rpo_needs():
     design = faulty(
         "files-without-loss",

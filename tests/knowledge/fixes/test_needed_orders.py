@@ -8,7 +8,7 @@ from tests.support.designs.fix_designs import AD, DR, LINK, MAIN, design_of, sys
 from tests.support.jobs.fixes import after, ordered
 from tests.support.jobs.plans import after_plan
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 HOSTS = {"standing": True, "host_release": 2022, "host_cores": 16, "host_installed_memory": 256}
 POOL = MAIN | HOSTS | {"host_count": 2, "shared_storage": {"s2d": True}}
@@ -35,7 +35,6 @@ def running_vms_by_site(result, name):
     return {site: sites.count(site) for site in sites}
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("site", "bought"),
     [
@@ -63,7 +62,6 @@ def test_the_optional_witness_of_three_hosts_gets_its_device():
     assert devices(after(design, key, "add-witness")) == ["Main"]
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("is_existing", "mail", "at_home"),
     [
@@ -84,7 +82,6 @@ def test_the_fix_adds_a_second_local_exchange_server_only_for_its_rto(is_existin
     assert sorted(devices(result)) == ["DR", "Main"]  # the witness, and the alternate one
 
 
-@pytest.mark.long_sweep
 def test_a_relaxed_rpo_leaves_two_near_sites_apart():
     mail = MAIL | {"deployment": "dag", "instances": 2, "disaster": {"outage": "4 h", "loss": 0}}
     link = LINK | {"replica_mbps": 1000, "round_trip": "up-to-5"}

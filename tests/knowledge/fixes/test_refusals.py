@@ -69,8 +69,7 @@ WAYS = {
 }
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("site", "workload", "refused", "way"), WAYS.values(), ids=WAYS)
 def test_the_plainest_way_out_comes_first(
     site: str, workload: str, refused: str, way: dict[str, str | int]
@@ -90,7 +89,7 @@ def told(advice: Advice) -> list[RefusalText]:
     return [*worded_refusals(advice, "en")]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_too_many_hosts_for_a_pool_are_divided() -> None:
     workload = "product: other, wishes: {host_layer: restart-and-live-migration}"
     site = (
@@ -103,7 +102,7 @@ def test_too_many_hosts_for_a_pool_are_divided() -> None:
     assert fixes_text(advice, machines, "en") == fixes_text(advice, platform, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_farm_is_refused_only_if_nlb_itself_was_wished_for() -> None:
     linux = "product: web-server, deployment: farm, guest_system: linux"
     dhcp = "product: web-server, deployment: farm, farm: {addresses: dhcp, clustered: yes}"
@@ -112,7 +111,7 @@ def test_a_farm_is_refused_only_if_nlb_itself_was_wished_for() -> None:
     assert "the preferred option, guest NLB," in refusal.what
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_way_out_takes_the_host_cluster_away() -> None:
     # with 17 hosts the pool and its cluster would be gone, and Replica would have a use
     site = "host_release: 2025, host_edition: datacenter, host_count: 2, shared_storage: {s2d: yes}"
@@ -125,7 +124,7 @@ def test_no_way_out_takes_the_host_cluster_away() -> None:
     assert "host_count" not in {point.question for way in ways for point, _ in way.changes}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_discouraged_guest_cluster_is_lifted_by_another_house_rule() -> None:
     advice = advised(SAN, "product: other, cluster_aware: yes, guest_storage: {vhd-set: yes}")
     first = (
@@ -158,7 +157,7 @@ workloads:
     assert advice.decision("replica_interval", "APP").fallback == closest
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_bars_the_storage_that_there_is_is_the_reason() -> None:
     standard = (
         "host_release: 2025, host_edition: standard, host_count: 2, shared_storage: {s2d: yes}"
@@ -274,8 +273,7 @@ TOLD = {
 }
 
 
-@pytest.mark.long_repeats(keep_every=5)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("site", "workload", "reason", "remedy", "never"), TOLD.values(), ids=TOLD)
 def test_one_refusal_gives_the_reason_against_what_was_asked_and_a_remedy(
     site, workload, reason, remedy, never
@@ -288,7 +286,7 @@ def test_one_refusal_gives_the_reason_against_what_was_asked_and_a_remedy(
     assert never not in refusal.because + ways
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cure_asks_for_no_storage_that_was_ruled_out():
     advice = advised(STANDARD, NO_LOSS)
     (row,) = [row for row in assessment_of(advice).rows if row.measure == "rpo"]
@@ -298,8 +296,7 @@ def test_a_cure_asks_for_no_storage_that_was_ruled_out():
     assert "記憶域スペース ダイレクト" in cure_or_hint_text(advice, row, "ja")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_way_out_may_change_what_was_only_proposed():
     advice = recommended(advised(STANDARD, NO_LOSS).design, AS_OF)
     (refusal,) = told(advice)

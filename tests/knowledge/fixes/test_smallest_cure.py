@@ -38,8 +38,7 @@ def questions(cure):
     return [point.question for point, _ in cure.changes]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("other", ["host_release: 2025", SAN])
 def test_a_copied_file_server_gets_a_guest_cluster_and_keeps_its_replica(other):
     workload = f"{FILES}, disaster: {{loss: 15 min, outage: 4 h}}"
@@ -59,7 +58,7 @@ def test_a_copied_file_server_gets_a_guest_cluster_and_keeps_its_replica(other):
     assert way_out.partition(". ")[0] in report(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("count", [2, 21])
 def test_a_method_cures_all_workloads_that_are_alike(count):
     names = [f"W{number:02}" for number in range(count)]
@@ -79,7 +78,7 @@ def test_a_method_cures_all_workloads_that_are_alike(count):
     assert {row.workload for row in misses(alone)} == set(names[1:])
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "limit", "shortened"),
     [("2025", 200, True), ("2016", 130, True), ("2025", 129, False), ("2012R2", 200, False)],
@@ -94,14 +93,14 @@ def test_a_short_resiliency_period_cures_where_it_leaves_time_to_restart(release
     assert not [row for row in misses(applied(advice, cure)) if row.workload]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_document_gives_the_resiliency_period_as_decision_and_as_remedy_of_the_risk():
     text = report(estate("product: other, tolerated: {outage: 200 s}"), "en")
     assert "from 240 to 10 seconds" in text
     assert NO_CHANGE not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "limit", "joins"),
     [("", 10, True), ("", 3, True), ("round_trip: more", 10, False)],
@@ -185,12 +184,11 @@ def check_cures(seed):
     return checked
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_cure_is_a_row_that_would_do_or_a_smaller_change():
     assert sum(map(check_cures, range(8))) >= 4
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_cure_is_such_a_row_or_smaller_in_many_designs():
     assert sum(map(check_cures, range(8, 100))) >= 40

@@ -104,7 +104,7 @@ def test_an_id_lapses_when_a_fact_changes(blueprint):
     assert rows_behind_id(id_of(facts, facts), changed, blueprint=blueprint) is None
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [24, 3000])
 def test_the_search_for_a_lapsed_id_is_bounded(blueprint, monkeypatch, count):
     sizes = []

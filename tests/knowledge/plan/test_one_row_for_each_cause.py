@@ -12,7 +12,7 @@ from knowledge.text.plan.rows import finding_rows
 from tests.support.jobs.findings import assert_findings_stay
 from tests.support.jobs.plans import reopened
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 HOSTS = "host_release: 2022, host_cores: 24, host_installed_memory: 256"
 EXISTING = f"standing: yes, {HOSTS}"
@@ -36,7 +36,6 @@ def questions_by_row(rows):
     return [{point.question for point in row.finding.change.changed_answers} for row in rows]
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("blocker", "question"),
     [
@@ -62,7 +61,6 @@ def test_a_blocked_cluster_hides_neither_its_witness_nor_its_small_pool(
     assert reason in rows[1].problem
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("answers", "question"),
     [
@@ -89,7 +87,6 @@ def test_a_shortage_of_today_has_its_row_beside_the_refusal_that_adds_to_it(answ
     assert question not in questions_by_row([mail])[0]
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("edition", ["standard", "enterprise"])
 def test_an_impossible_rpo_costs_no_rto_that_an_availability_group_meets(edition):
     targets = "tolerated: {outage: 1 min}, survive: {site: yes}, disaster: {outage: 2 h, loss: 0}"
@@ -104,7 +101,6 @@ def test_an_impossible_rpo_costs_no_rto_that_an_availability_group_meets(edition
     assert sum(step.best_fix.is_concession for step in plan_of(draft).steps) == 1
 
 
-@pytest.mark.long_repeats(keep_every=3)
 @pytest.mark.parametrize("disk_gb", [100, 2000, 15000])
 def test_a_new_offsite_backup_has_a_usable_speed_and_one_line_in_the_order(disk_gb):
     _, _, result = planned(
@@ -119,7 +115,6 @@ def test_a_new_offsite_backup_has_a_usable_speed_and_one_line_in_the_order(disk_
     assert Kind.UPGRADE not in kinds
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("disaster", "method"),
     [("outage: 5 d, loss: 2 d", "off site"), ("outage: 4 h, loss: 1 h", "Azure Site Recovery")],
@@ -179,7 +174,6 @@ def test_a_figure_that_holds_only_after_another_change_says_so():
     assert portal.problem.endswith("That is with the other changes made.")
 
 
-@pytest.mark.long_sweep
 def test_the_witness_of_a_dag_runs_no_exchange():
     copy = "survive: {site: yes}, disaster: {outage: 4 h, loss: 15 min}, second_copy: {site: Colo}"
     colo = f"role: dr, {EXISTING}, host_count: 1, volume_gb: 5000"

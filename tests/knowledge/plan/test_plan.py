@@ -1,9 +1,7 @@
 """The plan delivers what it tells, each step can be decided alone, and its work is bounded."""
 
 import gc
-import random
 import weakref
-from collections import Counter
 
 import pytest
 
@@ -11,7 +9,6 @@ from hyperv_ha_advisor import assess, choose, load
 from knowledge.briefing.briefing import briefing_of
 from knowledge.customer_decisions.asking.named_choices import choices_of
 from knowledge.customer_decisions.log.replies import numbered_decisions, unmatched_replies
-from knowledge.customer_decisions.summary.opening import advice_after_all_changes, improvements_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.fixes.applying.needed_steps import steps_needed_by
 from knowledge.plan.causes import causes_of
@@ -19,7 +16,7 @@ from knowledge.plan.planning import plan_of
 from knowledge.search.changes import changes_at_site
 from knowledge.search.trial_judge import judge_of
 from knowledge.search.trials import advice_after
-from knowledge.text.plan.minutes import design_with_choice, design_with_plan
+from knowledge.text.plan.minutes import design_with_plan
 from knowledge.text.plan.rows import plan_rows
 from tests.support.jobs.plans import EXAMPLES, HEALTH_CHECK, advice_on_faulty, faulty, reopened
 from tests.support.jobs.work import advices_for
@@ -39,52 +36,7 @@ def changed(step):
     return {(at.label, at.question): value for at, value in step.best_fix.changed_answers.items()}
 
 
-def with_drawn_faults(seed):
-    """The health check with other sizes and targets. Depot is always short of memory."""
-    draw = random.Random(seed)
-    return faulty(
-        HEALTH_CHECK,
-        ("host_count: 3", f"host_count: {draw.choice([2, 3])}"),
-        ("volume_gb: 8000", f"volume_gb: {draw.choice([2000, 8000])}"),
-        ("replica_mbps: 10", f"replica_mbps: {draw.choice([5, 500])}"),
-        ("adapters: 4", f"adapters: {draw.choice([4, 8])}"),
-        ("outage: 15 min", f"outage: {draw.choice([2, 5, 15])} min"),
-        ("loss: 1 h", f"loss: {draw.choice([0, '5 min', '1 h'])}"),
-    )
-
-
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize(
-    "source",
-    [
-        *(HEALTH_CHECK, "clinic", "no-second-site", "near-sites", 0),
-        *(
-            pytest.param(own, marks=pytest.mark.slow)
-            for own in ("factory", "office", "retailer", *range(1, 8))
-        ),
-    ],
-)
-def test_the_plan_delivers(source):
-    design = with_drawn_faults(source) if isinstance(source, int) else faulty(source)
-    plan = plan_of(advice := assess(design).advice)
-    applied = reopened(design_with_plan(advice)).advice
-    assert outcome(applied) == outcome(advice_after_all_changes(advice))
-    assert not plan_of(applied)
-    improvements = {row.decision_id for row in improvements_of(advice)}
-    assert made(applied).keys() == {step.id for step in plan.decisions} | improvements
-    assert (
-        max(Counter(key for step in plan.steps for key in changed(step)).values(), default=1) == 1
-    )
-    while rest := plan_of(advice):
-        (numbered,) = (own for own in numbered_decisions(advice) if own.id == rest.steps[0].id)
-        advice = reopened(
-            design_with_choice(advice, numbered, choices_of(advice, numbered.decision)[0])
-        ).advice
-    assert assessment_of(advice).status == assessment_of(plan.after).status
-
-
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_cause_is_one_step_and_no_trade_is_advised_for_it():
     advice = advice_on_faulty(HEALTH_CHECK)
     assert [changed(step) for step in plan_of(advice).decisions] == [
@@ -103,8 +55,7 @@ def test_a_design_that_is_met_has_no_plan_and_takes_no_trial_for_it():
     assert plan_of(advice) is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("refused", [[0], [2, 1], [3, 2, 1, 0]])
 def test_refused_steps_are_left_alone(refused):
     design, steps = faulty(HEALTH_CHECK), plan_of(advice_on_faulty(HEALTH_CHECK)).steps
@@ -118,8 +69,7 @@ def test_refused_steps_are_left_alone(refused):
     ]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_step_of_an_applied_plan_can_be_withdrawn():
     advice = advice_on_faulty(HEALTH_CHECK)
     after = reopened(choose(design_with_plan(advice), plan_of(advice).steps[1].id, "accept")).advice
@@ -128,8 +78,7 @@ def test_one_step_of_an_applied_plan_can_be_withdrawn():
     assert not unmatched_replies(after)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_later_fix_brings_along_only_what_it_needs():
     advice = advice_on_faulty("factory")
     memory, *_, quicker_restart = plan_of(advice).steps
@@ -138,7 +87,7 @@ def test_a_later_fix_brings_along_only_what_it_needs():
     assert made(after) == {memory.id: "cure", quicker_restart.id: "concede"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_purchase_that_a_later_step_makes_needless_is_dropped():
     """The link is too slow for replication, but one cluster over both sites does without it."""
     (step,) = plan_of(advice_on_faulty("near-sites")).decisions
@@ -147,8 +96,7 @@ def test_a_purchase_that_a_later_step_makes_needless_is_dropped():
     assert "replica_mbps" not in {question for _, question in changed(step)}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_site_that_the_plan_adds_gets_the_name_in_the_users_language():
     result = reopened(
         design_with_plan(advice_on_faulty("no-second-site"), new_site="災害対策サイト")
@@ -157,15 +105,14 @@ def test_a_site_that_the_plan_adds_gets_the_name_in_the_users_language():
     assert not unmatched_replies(result.advice)
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "stem",
     [
         HEALTH_CHECK,
         "clinic",
         "office",
-        pytest.param("retailer", marks=pytest.mark.slow),
+        pytest.param("retailer", marks=pytest.mark.release),
         "sixty-systems",
     ],
 )
@@ -177,8 +124,7 @@ def test_each_step_takes_a_bounded_number_of_advices(stem):
     assert count <= 40 * (5 if stem == "retailer" else 1) * len(plan_of(advice).steps)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_judge_remembers_equal_trials_but_not_all_of_them():
     advice = assess(faulty("stateful-vm-in-a-hurry")).advice
 
@@ -195,8 +141,7 @@ def test_the_judge_remembers_equal_trials_but_not_all_of_them():
     assert first() is None
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rows_name_each_cause_and_nothing_that_a_later_step_undoes():
     (joined,) = (
         row for row in plan_rows(advice_on_faulty("near-sites"), "en") if "stretched" in row.change
@@ -209,8 +154,7 @@ def test_the_rows_name_each_cause_and_nothing_that_a_later_step_undoes():
     assert not [row for row in plan_rows(advice, "en") if "guest cluster" in row.change]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_later_step_keeps_the_id_that_its_fault_has_today():
     advice = assess(load(ROOT / "tests/jobs/designs" / "target-out-of-reach.yaml")).advice
     [refusal] = [cause for cause in causes_of(advice) if cause.topic == "refused"]

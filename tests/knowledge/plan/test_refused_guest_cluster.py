@@ -12,7 +12,7 @@ from knowledge.plan.planning import plan_of
 from tests.support.jobs.plans import after_plan
 from tests.support.outputs.rationale import findings
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 EXAMPLE = Path(__file__).parents[3] / "examples" / "guest-cluster-wish-2008r2.yaml"
 DROP, ISCSI = {"wishes.guest_layer": "nothing"}, {"guest_storage.iscsi": "yes"}
@@ -39,7 +39,6 @@ def problem_and_change_of_first_row(result, language):
     return [cell.strip() for cell in row.split("|")[-4:-2]]
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_refusal_keeps_its_row_and_its_source_once_the_plan_is_applied(language):
     before, after = assess(example()), after_plan(example())
@@ -50,7 +49,6 @@ def test_the_refusal_keeps_its_row_and_its_source_once_the_plan_is_applied(langu
     assert "\n1. [Using Guest Clustering for High Availability]" in report(after, language)
 
 
-@pytest.mark.long_sweep
 def test_the_refusal_keeps_its_row_if_the_customer_takes_iscsi():
     refusal = plan_of(assess(example()).advice).decisions[0]
     after = after_plan(choose(example(), refusal.id, "cure-2"))
@@ -61,7 +59,6 @@ def test_the_refusal_keeps_its_row_if_the_customer_takes_iscsi():
     assert after.status == "met"
 
 
-@pytest.mark.long_sweep
 def test_a_guest_cluster_that_is_still_to_be_built_is_not_said_to_run_and_needs_its_storage():
     refusal = plan_of(assess(example()).advice).decisions[0]
     summary = report(assess(choose(example(), refusal.id, "cure-2"))).split("\n## 2")[0]
@@ -77,7 +74,6 @@ def test_a_guest_cluster_that_runs_today_is_neither_a_request_nor_in_need_of_sto
     assert "shared storage for a guest cluster" not in summary
 
 
-@pytest.mark.long_sweep
 @pytest.mark.parametrize(
     ("site", "system", "options"),
     [

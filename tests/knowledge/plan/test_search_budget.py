@@ -56,8 +56,7 @@ def test_an_ordinary_design_is_searched_in_full():
     assert [own.decision.is_postponed for own in refusals(TWO_REFUSALS).values()] == [False, False]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_graver_refusal_is_searched_and_the_other_says_that_it_waits(spent):
     first, second, *_ = findings(report(assess(TWO_REFUSALS)))
     assert "Many" in first["Issue"]
@@ -66,16 +65,14 @@ def test_the_graver_refusal_is_searched_and_the_other_says_that_it_waits(spent):
     assert "We will work out how" in second["Our recommendation"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_choosing_a_postponed_cure_searches_and_takes_it(spent):
     after = choose(TWO_REFUSALS, refusals(TWO_REFUSALS)["Few",].id, "cure")
     assert {own.name for own in assess(after).assessment.blueprint.obstacles} == {"Many"}
     assert refusals(after)["Few",].is_made
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_page_searches_on_request(spent):
     at = opened("en", TWO_REFUSALS, "overview", answers=False)
     waiting = refusals(TWO_REFUSALS)["Few",].id
@@ -85,8 +82,7 @@ def test_the_page_searches_on_request(spent):
     assert refusals(design_of(at))["Few",].is_made
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_earlier_searches_do_not_change_the_document(spent):
     searched = assess(TWO_REFUSALS)
     for row in searched.assessment.rows:
@@ -118,8 +114,7 @@ def with_causes(kinds, systems=0):
 ALL_KINDS = ("mail", "orders", "old", "ledger", "till", "files")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_thirty_systems_with_six_causes_get_a_whole_plan():
     design = with_causes(ALL_KINDS, systems=30)
     advice = assess(design).advice
@@ -128,8 +123,7 @@ def test_thirty_systems_with_six_causes_get_a_whole_plan():
     assert not problems_of(plan_of(advice).after)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_shortage_is_mended_although_the_budget_is_spent(spent):
     plan = plan_of(assess(with_causes(ALL_KINDS)).advice)
     _, shortage = plan.steps
@@ -137,8 +131,7 @@ def test_a_shortage_is_mended_although_the_budget_is_spent(spent):
     assert plan.is_partial
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("declines", [False, True])
 def test_a_program_finishes_a_partial_plan(spent, declines):
     design = with_causes(("mail", "old", "ledger", "till"))
@@ -152,8 +145,7 @@ def test_a_program_finishes_a_partial_plan(spent, declines):
     assert bool(problems_of(assess(design).advice)) == declines
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_apply_all_brings_the_next_fixes(spent):
     at = opened("en", TWO_REFUSALS, "overview", answers=False)
     for left in ({"Few"}, set()):
@@ -161,8 +153,7 @@ def test_apply_all_brings_the_next_fixes(spent):
         assert {own.name for own in assess(design_of(at)).assessment.blueprint.obstacles} == left
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_only_summary_folds_the_postponed_causes(spent, language):
     result = assess(with_causes(ALL_KINDS))
@@ -185,7 +176,7 @@ def test_only_summary_folds_the_postponed_causes(spent, language):
     assert "Orders" in told
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_postponed_cause_is_searched_as_it_remains_after_the_plan(spent):
     design = with_causes(("old", "mail", "till"))
     (till,) = (
@@ -198,15 +189,14 @@ def test_a_postponed_cause_is_searched_as_it_remains_after_the_plan(spent):
     assert {row.status for row in after.assessment.rows if row.workload == "Till"} == {"met"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_beyond_the_budget_a_requirement_has_the_step_of_the_plan_as_its_cure(spent):
     result = assess(with_causes(("old", "ledger"))).to_dict()
     cures = {row["workload"]: row["cure"] for row in result["requirements"] if row["cure"]}
     assert [change["question"] for change in cures["Old"]["changes"]] == ["guest_system"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_twenty_distinct_workloads_take_a_few_hundred_advices():
     advice = assess(distinct(20)).advice
     # The budget allows at most 13 searches, and most take about 20 results.

@@ -47,13 +47,12 @@ def with_vms(design, total):
     return replace(design, workloads=(*design.workloads, tiny))
 
 
-@pytest.mark.sweep
-@pytest.mark.long_repeats(keep_every=5)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     [
         *("files-without-loss", HEALTH_CHECK, "clinic", "database-without-loss", "factory"),
-        *(pytest.param(name, marks=pytest.mark.slow) for name in ("office", "no-second-site")),
+        *(pytest.param(name, marks=pytest.mark.release) for name in ("office", "no-second-site")),
     ],
 )
 def test_the_twenty_first_system_changes_no_fix(name):
@@ -63,16 +62,14 @@ def test_the_twenty_first_system_changes_no_fix(name):
     assert recommended_fixes(smaller) == recommended_fixes(larger) != []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["files-without-loss", HEALTH_CHECK])
 def test_the_three_hundred_and_first_vm_changes_no_fix(name):
     smaller, larger = (with_vms(faulty(name), total) for total in (300, 301))
     assert recommended_fixes(smaller) == recommended_fixes(larger) != []
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_memory_is_enlarged_again_for_the_vms_that_later_steps_add():
     plan = plan_of(assess(load(WORKS)).advice)
     assert plan.steps == plan.decisions
@@ -86,8 +83,7 @@ def test_memory_is_enlarged_again_for_the_vms_that_later_steps_add():
     assert memory == [plan.steps[0]]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_large_shortage_gets_larger_hosts_and_not_four_times_as_many():
     first = plan_of(assess(faulty("sixty-systems")).advice).steps[0]
     assert [point.question for point in first.best_fix.changed_answers] == ["host_memory"]

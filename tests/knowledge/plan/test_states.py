@@ -67,8 +67,7 @@ def test_three_or_more_numbers_in_a_row_become_a_range(numbers, english, japanes
     assert (row_numbers_text(numbers, "en"), row_numbers_text(numbers, "ja")) == (english, japanese)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_agreed_encryption_of_running_replicas_is_work_and_no_condition():
     design = load(TESTS.parent / "examples" / "health-check-2022.yaml").design
     before = assess(design).to_dict()["customer_decisions"]

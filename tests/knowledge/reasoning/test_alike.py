@@ -71,7 +71,7 @@ def answers(advice: Advice, name: str) -> list[object]:
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(30))
 def test_copies_are_judged_like_their_original_and_change_nothing(seed: int) -> None:
     design = opened(seed)
@@ -88,7 +88,7 @@ def test_copies_are_judged_like_their_original_and_change_nothing(seed: int) -> 
         assert platform.outcome == before.decision("platform", site.name).outcome
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_everything_is_said_of_every_copy_and_reasons_name_the_first(seed: int) -> None:
     advice = advise(with_copies(opened(seed)), AS_OF)
@@ -104,8 +104,7 @@ def test_everything_is_said_of_every_copy_and_reasons_name_the_first(seed: int) 
     assert any(name not in firsts for name in named)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("language", ["ja", "en"])
 def test_why_speaks_of_the_workload_asked_about(seed: int, language: str) -> None:
@@ -128,8 +127,7 @@ def test_a_site_and_a_workload_of_one_name_are_not_mistaken_for_each_other() -> 
     assert why(advice, "en", "platform/HQ").count("AA, HQ") > 0
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_is_remembered_changes_no_byte_in_any_thread() -> None:
     designs = [opened(seed) for seed in range(12)]
     forget()
@@ -146,7 +144,7 @@ def test_what_is_remembered_changes_no_byte_in_any_thread() -> None:
     assert [told(one) for one in designs] == afresh
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_no_name_is_remembered(monkeypatch: pytest.MonkeyPatch) -> None:
     seen: set[object] = set()
     original = Reasoner.run

@@ -112,8 +112,7 @@ CLICKS: tuple[Callable[[Design, random.Random], Design], ...] = (
 )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(4))
 def test_advice_after_a_click_is_the_advice_on_what_is_there_now(group: int, full: bool) -> None:
     for seed in range(group * 1000, group * 1000 + (60 if full else 2)):
@@ -129,7 +128,7 @@ def test_advice_after_a_click_is_the_advice_on_what_is_there_now(group: int, ful
             assert as_json(advice) == expected, (seed, click.__name__)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_advice_may_follow_any_other_advice() -> None:
     """An opened file follows a design that has nothing to do with it, perhaps with equal names."""
     first, second = random_design(1, workloads=3), random_design(2, workloads=3)

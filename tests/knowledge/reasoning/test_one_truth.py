@@ -68,8 +68,7 @@ def faults_of_findings(advice: Advice) -> Iterator[str]:
                 yield f"{one.id} of {one.name}: critical, and only assumed"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_design_contradicts_itself() -> None:
     seen: Counter[str] = Counter()
     faults = []

@@ -53,8 +53,7 @@ def same_platform(one: Advice, other: Advice) -> bool:
     return platform[0] == platform[1]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(4))
 def test_a_workload_in_company_is_judged_as_alone(group: int, full: bool) -> None:
     compared = influenced = 0
@@ -81,7 +80,7 @@ def test_a_workload_in_company_is_judged_as_alone(group: int, full: bool) -> Non
     assert compared >= influenced / 2, "too few were compared for this to prove anything"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_companion_at_another_site_changes_nothing() -> None:
     """Its site is not the target of anybody's copy, so nothing at all can reach across."""
     for seed in range(8):
@@ -195,7 +194,7 @@ def three_sites(seed: int) -> Design:
     return replace(opened, sites=(*opened.sites, third), links=(*opened.links, *links))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", groups(25))
 def test_order_changes_no_byte(seed: int) -> None:
     design = three_sites(seed)
@@ -246,8 +245,7 @@ def pruned(design: Design) -> tuple[Design, int]:
     return pruned_design, dropped
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_answers_to_questions_that_are_not_asked_change_nothing() -> None:
     total = 0
     for seed in range(15):

@@ -17,7 +17,6 @@ from knowledge.advice import Advice, DecisionTaken
 from knowledge.predicates import Predicate
 from knowledge.reasoning.advisor import advise
 from knowledge.verdicts import FIRM, UNDETERMINED, VERDICTS
-from tests.support.long_proofs import groups
 from tests.support.random_designs import (
     Place,
     asked_places,
@@ -28,7 +27,6 @@ from tests.support.random_designs import (
     unknown_places,
 )
 
-pytestmark = pytest.mark.promise
 GROUPS = 6
 AS_OF = "2026-11-22"
 
@@ -123,9 +121,8 @@ def faults_of(
         yield from noted_faults(open_advice, complete, seen)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
-@pytest.mark.parametrize("group", groups(GROUPS))
+@pytest.mark.slow
+@pytest.mark.parametrize("group", range(GROUPS))
 def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full: bool) -> None:
     designs = 100 if full else 12
     seen: Counter[str] = Counter()
@@ -142,9 +139,8 @@ def test_firm_verdicts_hold_for_every_value_of_what_is_unknown(group: int, full:
     assert seen["firm verdicts"] < seen["verdicts"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
-@pytest.mark.parametrize("group", groups(4))
+@pytest.mark.slow
+@pytest.mark.parametrize("group", range(4))
 def test_firm_verdicts_hold_with_many_answers_unknown(group: int, full: bool) -> None:
     """More than can be completed in every way: completions drawn at random."""
     designs, drawn = (100, 30) if full else (8, 12)
@@ -174,7 +170,7 @@ def test_the_comparison_would_find_an_unsound_reasoner(monkeypatch: pytest.Monke
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_decision_that_may_bar_a_wish_is_shown_while_that_is_open() -> None:
     design = random_design(5007)
     assert [*faults_of(design, [Place("workload", 0, "deployment")], Counter())] == []

@@ -36,12 +36,12 @@ def check_product(product, release):
         assert shown == row.vendor_support, (product, column)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_product_has_the_support_that_methods_gives():
     check_product("exchange", "2025")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("release", HOST_RELEASES)
 def test_every_product_has_the_support_that_methods_gives(release):
     for product in product_names():
@@ -58,7 +58,7 @@ def usable(release):
     }
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("release", HOST_RELEASES)
 def test_the_shared_storage_is_that_which_methods_names(release):
     support = methods("sql-server", release).method_row(Event.HOST, "guest-cluster").vendor_support
@@ -95,7 +95,7 @@ def test_the_networks_are_those_of_the_wiki_page(release):
         assert shown == others, network
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("house_rule", ["discourage", "allow"])
 def test_combining_is_discouraged_only_by_the_house_rule(house_rule):
     table = methods("sql-server", "2025", house_rule)

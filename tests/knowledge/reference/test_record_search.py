@@ -70,8 +70,7 @@ def ids(words="", **filters):
     return [record.id for record in search_records(Query(words, **filters))]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_each_row_of_the_wiki_page_is_found_by_its_words():
     assert set(ROWS) == {row for record in guidance().values() for row in record.seed}
     missed = [
@@ -87,7 +86,7 @@ def test_keywords_belong_to_records():
     assert set(read_bundled_yaml(SEARCH_WORDS)["keywords"]) <= set(guidance())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_id_finds_its_record_first():
     for record in list(guidance())[::40]:
         assert ids(record)[0] == record

@@ -123,14 +123,13 @@ def check(advice):
         assert marked[RuleState.OVERRULED] <= disputed
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_states_equal_the_activations_in_some_scenarios():
     for scenario in random.Random(1).sample(scenarios(), 6):
         check(advice_for(scenario.name))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("file", sorted({scenario.file for scenario in scenarios()}))
 def test_states_equal_the_activations_in_every_scenario(file):
     for scenario in scenarios():

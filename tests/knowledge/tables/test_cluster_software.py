@@ -32,7 +32,7 @@ def status(given, measure=Measure.RTO):
     return row.status
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", PRODUCTS)
 def test_it_takes_over_where_a_standalone_server_waits_for_an_operator(product):
     assert status(design(product)) == "met"
@@ -45,7 +45,7 @@ def test_it_is_never_proposed(product):
     assert "vendor" not in support_by_deployment(given, given.workloads[0])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limits", "measure"), [("outage: 1 min", Measure.RTO), ("loss: 0 s", Measure.RPO)]
 )
@@ -54,7 +54,7 @@ def test_it_does_not_borrow_the_figures_of_an_availability_group(limits, measure
     assert status(design("sql-server", "vendor", limits), measure) == "at-risk"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_file_server_is_not_taken_for_dfs_replication():
     given = design("file-server", limits="loss: 5 min")
     assert status(given, Measure.RPO) == "met"

@@ -29,7 +29,7 @@ def advised(host, storage, workloads):
     return finished(text, "2026-12-28")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("host", HOST_RELEASES)
 def test_the_row_names_the_storage_that_the_rules_accept(host):
     workloads = [

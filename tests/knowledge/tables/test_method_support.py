@@ -122,8 +122,7 @@ def test_replica_of_a_domain_controller_depends_on_its_guest():
     assert levels == ["not-supported", "supported", "conditional"]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("host", "guest"), PLATFORMS)
 def test_every_statement_is_short_and_as_sure_as_its_record(host, guest):
     for support in {support for *_, support in statements(host, guest)}:
@@ -179,14 +178,13 @@ def contradictions(host, guest):
             yield name_of(workload), method, remote, support.level.value, option.high.value
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(("host", "guest"), PLATFORMS[1::2])
 def test_no_statement_contradicts_the_rules(host, guest):
     assert list(contradictions(host, guest)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(("host", "guest"), EVERY_PLATFORM)
 def test_no_statement_contradicts_the_rules_on_any_release(host, guest):
     assert list(contradictions(host, guest)) == []

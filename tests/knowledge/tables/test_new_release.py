@@ -10,7 +10,7 @@ import pytest
 from facts.releases import WINDOWS_SERVER
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 NEWEST = WINDOWS_SERVER[-1]
 INVENTED = str(int(NEWEST) + 3)
 JUDGE = """
@@ -94,7 +94,7 @@ def test_a_table_without_a_row_for_the_new_release_is_named(product):
     assert f"upgrade_paths.yaml has no row for {NEWEST}" in run(product, [upgraded]).stderr
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_new_release_is_judged_like_the_newest(product):
     append(product / "knowledge/tables/lifecycle.yaml", LIFECYCLE)
     append(product / "knowledge/tables/upgrade_paths.yaml", UPGRADE)

@@ -75,8 +75,7 @@ def test_an_availability_group_is_told_apart_from_other_own_replication() -> Non
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_report_sets_what_is_reached_beside_what_was_asked() -> None:
     design = parse(TEXT).design
     assert design is not None

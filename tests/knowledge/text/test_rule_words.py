@@ -276,8 +276,7 @@ def test_the_ranges_of_the_records_cited_are_conditions_too() -> None:
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_rule_has_a_sentence_of_its_own_form(language: str) -> None:
     starts = {"en": ("If ", "In every case, "), "ja": ("",)}[language]

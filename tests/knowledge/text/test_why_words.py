@@ -36,8 +36,7 @@ def told_of(name: str, language: str) -> str:
     return why(advice_on(name), language)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("name", SOME if FULL else SOME[::4])
 def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
     advice = advice_on(name)
@@ -58,8 +57,7 @@ def test_no_name_of_a_field_and_no_id_is_told(name: str) -> None:
         assert ";;" not in told
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("name", SOME if FULL else SOME[::2])
 def test_both_languages_tell_the_same_statements(name: str) -> None:
     numbers = []
@@ -72,7 +70,7 @@ def test_both_languages_tell_the_same_statements(name: str) -> None:
     assert numbers[0] == numbers[1]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_large_design_is_told_like_the_others() -> None:
     test_no_name_of_a_field_and_no_id_is_told("large")
     test_both_languages_tell_the_same_statements("large")

@@ -77,7 +77,7 @@ STYLE = {
 }
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", STYLE)
 def test_japanese_keeps_to_the_style(rule: str) -> None:
     wrong = [f"{place}: {ja}" for place, ja, _ in ALL if re.search(STYLE[rule], ja)]
@@ -217,7 +217,7 @@ def constants(node: ast.expr) -> set[str]:
     return {node.value} if isinstance(node, ast.Constant) and isinstance(node.value, str) else set()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_every_problem_that_facts_raise_has_words() -> None:
     worded = {
         key.removeprefix("problems.") for key in wording_catalogue() if key.startswith("problems.")
@@ -249,8 +249,7 @@ def test_a_count_chooses_the_singular_or_the_plural(key, count, expected) -> Non
 LOOKUPS = ("phrase", "ui_text", "text", "key_for_count")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_key_is_used_that_has_no_words() -> None:
     """Keys that stand in the code as they are; those put together are met by the other tests."""
     used = {}

@@ -33,7 +33,7 @@ def cited() -> set[str]:
     return {*by_name, *by_row, *records_of_tables(), *non_rule_use_by_record()}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @EACH
 def test_a_record_is_cited(record: Guidance) -> None:
     is_cited = record.id in cited()

@@ -127,8 +127,7 @@ def _missing(question: PublicQuestion) -> list[str]:
     return missing
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_answers_stand_in_the_summary() -> None:
     missing = {one.name: found for one in public_questions() if (found := _missing(one))}
     assert len(missing) <= UNANSWERED, missing

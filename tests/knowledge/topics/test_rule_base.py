@@ -186,7 +186,7 @@ def syntax_of(folder: str) -> dict[Path, ast.Module]:
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_topics_hold_no_code() -> None:
     for path, tree in syntax_of("knowledge/topics").items():
         for node in ast.walk(tree):
@@ -195,8 +195,7 @@ def test_topics_hold_no_code() -> None:
                 assert node.name.startswith("_"), f"{path}: {node.name}"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_what_is_wrong_in_experta_is_not_used() -> None:
     wrong = {"EXISTS", "FORALL", "OR", "TEST", "DefFacts", "retract", "modify", "duplicate"}
     for folder in ("facts", "knowledge"):

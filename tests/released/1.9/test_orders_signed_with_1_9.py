@@ -19,7 +19,7 @@ def signed_design(name):
     return load(Path(__file__).with_name(f"{name}.signed.yaml"))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "status", "condition", "is_reassessed"),
     [
@@ -42,7 +42,7 @@ def test_the_order_stays_and_a_changed_result_is_told(name, status, condition, i
     assert ("reassessed since its approval" in report(result)) is is_reassessed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "topic", "item"),
     [
@@ -59,7 +59,7 @@ def servers_at_colo(result):
     return dict(order_list_for_signature(result.advice))["server//1x16c/64gb Colo"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_plan_that_was_open_at_signing_is_that_of_the_draft_again():
     """Once it was signed, that release built a cluster at Colo for the proposed guest cluster."""
     design = signed_design("drawings.open")
@@ -68,7 +68,7 @@ def test_a_plan_that_was_open_at_signing_is_that_of_the_draft_again():
     assert (after.status, servers_at_colo(after)) == ("met", "1")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_fix_that_was_taken_after_signing_keeps_its_hardware():
     after = assess(load(Path(__file__).with_name("drawings.signed.then-applied.yaml")))
     assert (after.status, servers_at_colo(after)) == ("met", "2")

@@ -31,7 +31,7 @@ from tests.support.paths import ROOT
 
 LOCALES = {"ja": "ja-JP", "en": "en-US"}
 OWN_NAMES = {"ja": "日本語", "en": "English"}
-JAPANESE_FIRST = ("ja", pytest.param("en", marks=pytest.mark.slow))
+JAPANESE_FIRST = ("ja", pytest.param("en", marks=pytest.mark.release))
 """Both languages, English in `.ci/full` only: for what hardly depends on the language."""
 _QUIET_MS = 400
 _QUIET = """(long_enough) => {

@@ -17,7 +17,7 @@ EXAMPLES = sorted(one.stem for one in (ROOT / "examples").glob("*.yaml"))
 SOME_SCENARIOS = [one.name for one in scenarios()][::7]
 NAMES = [
     *(*EXAMPLES, *SOME_SCENARIOS, *(f"random {seed}" for seed in range(12))),
-    pytest.param("large", marks=pytest.mark.slow),
+    pytest.param("large", marks=pytest.mark.release),
 ]
 
 

@@ -1,11 +1,17 @@
 """Designs with faults, and applying their plans as a user does."""
 
+import random
 from dataclasses import replace
+from decimal import Decimal
 from functools import lru_cache
 
 from facts.design import Entity
 from facts.design_file import parse, write
 from hyperv_ha_advisor import assess
+from knowledge.customer_decisions.asking.named_choices import choices_of
+from knowledge.customer_decisions.finding_choices import find_choice
+from knowledge.estate.assessment.evaluate import assessment_of
+from knowledge.plan.planning import plan_of
 from knowledge.text.plan.minutes import design_with_plan
 from tests.support.paths import ROOT
 
@@ -52,3 +58,28 @@ def with_small_systems(design, total):
     numbers = range(len(design.workloads), total)
     more = (Entity(f"Small {number}", answers) for number in numbers)
     return replace(design, workloads=(*design.workloads, *more))
+
+
+def with_odd_prices(design, *advices):
+    """Make all that is ordered so dear that a free search would avoid it."""
+    items = (item for advice in advices for item in assessment_of(advice).order_items)
+    return replace(design, prices={item.price_code: Decimal(10**6) for item in items})
+
+
+def first_fix(advice):
+    step = plan_of(advice).steps[0]
+    return find_choice(advice, step.id, choices_of(advice, step)[0].id)
+
+
+def with_drawn_faults(seed):
+    """The health check with other sizes and targets. Depot is always short of memory."""
+    draw = random.Random(seed)
+    return faulty(
+        HEALTH_CHECK,
+        ("host_count: 3", f"host_count: {draw.choice([2, 3])}"),
+        ("volume_gb: 8000", f"volume_gb: {draw.choice([2000, 8000])}"),
+        ("replica_mbps: 10", f"replica_mbps: {draw.choice([5, 500])}"),
+        ("adapters: 4", f"adapters: {draw.choice([4, 8])}"),
+        ("outage: 15 min", f"outage: {draw.choice([2, 5, 15])} min"),
+        ("loss: 1 h", f"loss: {draw.choice([0, '5 min', '1 h'])}"),
+    )

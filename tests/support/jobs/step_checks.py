@@ -12,21 +12,19 @@ from facts.design_file import parse, write
 from knowledge.briefing.briefing import briefing_of
 from knowledge.briefing.failures.remaining_risks import is_survived, remaining_risks
 from knowledge.briefing.failures.single_points import SinglePoint
-from knowledge.briefing.outcomes.lost_data import workloads_lost_with_site
 from knowledge.customer_decisions.approval.approving import approved
 from knowledge.customer_decisions.asking.named_choices import choices_of
-from knowledge.customer_decisions.choosing import effect_of_choice
 from knowledge.customer_decisions.log.replies import numbered_decisions, unmatched_replies
 from knowledge.customer_decisions.minutes.options import ABOUT_ENTRY, options_of
 from knowledge.customer_decisions.summary.opening import advice_after_all_changes, improvements_of
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.estate.assessment.risks import risks_of
-from knowledge.estate.planning.leaving_vsphere import plan_vsphere_migration
+from knowledge.fixes.applying.locality import with_proposals_held
 from knowledge.plan.planning import plan_of
 from knowledge.search.proposals.as_built import built_platforms
+from knowledge.search.proposals.decided.architecture import architecture_in
+from knowledge.search.proposals.decided.holding import proposals_of
 from knowledge.search.proposals.variants import (
-    as_version_of,
-    draft_of,
     proposal_of,
     recommended,
     stated_design,
@@ -212,46 +210,6 @@ def assert_only_signed(before, after, known=(None, None)):
     assert is_approved(Context(now, "en")), "the design is not approved after signing"
 
 
-def _migration_methods(advice):
-    plans = (plan_vsphere_migration(advice, site) for site in briefing_of(advice).blueprint.sites)
-    return [plan.method for plan in plans if plan]
-
-
-def assert_choice_acts(advice, numbered, choice):
-    """A choice changes the result as its effect says, and then stands as decided."""
-    design = design_with_choice(advice, numbered, choice)
-    assert_survives_saving(design)
-    after, name = fresh_advice(design, advice), f"{numbered.id} {choice.id}"
-    was, now = (
-        (
-            result_of(own),
-            briefing_of(own).conditions,
-            assessment_of(own).order_items,
-            workloads_lost_with_site(briefing_of(own)),
-            briefing_of(own).blueprint.obstacles,  # a withdrawn request may change nothing else
-            briefing_of(own).blueprint.discouraged_wishes,
-            _migration_methods(own),
-        )
-        for own in (advice, after)
-    )
-    is_fact = choice.states_facts and choice.changes  # such as an owned backup, which buys nothing
-    assert was != now or is_fact, f"{name} changes nothing"
-    if effect := effect_of_choice(advice, numbered, choice):
-        # The effect of a fix is told for its place in the plan, after all earlier steps.
-        is_later_step = choice.fix and choice.fix.earlier_steps
-        told_for = _after_earlier_steps(advice, choice.fix) if is_later_step else after
-        assert_same_result(effect.after, told_for, f"compared with its effect, {name}")
-    made = {own.id for own in numbered_decisions(after) if own.is_made}
-    assert numbered.id in made, f"{name} is not recorded"
-
-
-def _after_earlier_steps(advice, fix):
-    design = stated_design(draft_of(advice))
-    for taken in (*(step.best_fix for step in fix.earlier_steps), fix):
-        design = taken.difference.applied_to(design)
-    return as_version_of(fresh_advice(design, advice), advice)
-
-
 def assert_plan_delivered(plan, design):
     """A fresh assessment has the status, conditions and order list that the plan told."""
     assert_all_changes_delivered(plan.after, design)
@@ -288,10 +246,15 @@ def answers_of(design):
 
 def assert_way_back(advice, numbered, choice, *, signs=False):
     """Options and advice outlast a choice, and choosing back restores answers and result."""
-    design, name = design_with_choice(advice, numbered, choice), f"{numbered.id} {choice.id}"
+    after = fresh_advice(parse(write(design_with_choice(advice, numbered, choice))).design, advice)
+    assert_way_back_from(after, advice, numbered, choice, signs=signs)
+
+
+def assert_way_back_from(after, advice, numbered, choice, *, signs=False):
+    """The same, if the advice ``after`` the choice is at hand."""
+    name = f"{numbered.id} {choice.id}"
     if signs:
-        design = approved(fresh_advice(design, advice), "9.0", advice.as_of)
-    after = fresh_advice(parse(write(design)).design, advice)
+        after = fresh_advice(parse(write(approved(after, "9.0", advice.as_of))).design, advice)
     made = next(own for own in numbered_decisions(after) if own.id == numbered.id)
     was, now = options_of(advice, numbered), options_of(after, made)
     stored = {own.id for own in now}.difference(ABOUT_ENTRY)
@@ -320,3 +283,18 @@ def assert_signed_architecture_holds(design, known):
         for advice in (known, fresh_advice(replace(design, sites=tuple(sites)), known))
     )
     assert was == now, f"an edit changed the signed architecture from {was} to {now}"
+
+
+def with_architecture_and_hosts_decided(advice):
+    design = stated_design(advice)
+    owners = [("site", (own.name,)) for own in design.sites]
+    owners += [("workload", (own.name,)) for own in design.workloads]
+    decided = {}
+    for owner in owners:
+        proposed = proposals_of(advice.design, owner)
+        decided[owner] = architecture_in(proposed)
+        if "host_count" in proposed:
+            decided[owner]["host_count"] = proposed["host_count"]
+    # No listed variant proposes this default, so the design has to be searched again.
+    decided[owners[0]]["host_processors"] = "same"
+    return fresh_advice(with_proposals_held(design, decided), advice)

@@ -69,7 +69,7 @@ def test_partners_in_the_other_building_stop_with_their_array(product):
     assert row_of(assessed("first", product=product), "rto").status == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_cure_moves_the_arbiter():
     text = in_one(assessed("first").advice, "en")
     assert "Run the arbiter of the storage of Main at a third location" in text
@@ -89,8 +89,7 @@ def test_only_a_documented_protocol_is_met(kind, status):
     assert (result.status, row_of(result, "rto").status) == (status, status)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("kind", ["s2d", "virtual-san"])
 def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
     result = on_storage(kind)
@@ -101,8 +100,7 @@ def test_storage_in_the_hosts_gets_no_arbiter_and_the_report_says_why(kind):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_storage_replica_on_a_virtual_san_is_not_met_and_the_report_says_why():
     text = DESIGN.replace("iscsi", "virtual-san").replace(", arbiter: ARBITER", "")
     text = text.replace("WITNESS", "cloud").replace("PRODUCT", "product: other")

@@ -24,7 +24,7 @@ def host_loss(result):
     return {(row.workload, row.reason, row.status) for row in rows}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_the_collector_saw_decides():
     result = judged(MAIN)
     assert host_loss(result) == {
@@ -97,7 +97,7 @@ def test_a_planned_site_still_gets_the_recommended_witness():
     assert assess(design, AS_OF).assessment.blueprint.clusters["A-1"].witness is not None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_doubt_follows_its_figure_into_the_report(language):
     result = judged(
@@ -117,7 +117,7 @@ def test_no_hosts_are_ordered_from_a_list_without_memory():
     assert assess(unsized, AS_OF).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_list_without_processors_is_unknown():
     result = judged("VM,OS,RAM (GB),Disk (GB)\nA,Win2022,16,100\nB,Win2022,16,100")
     assert result.status == "unknown"
@@ -127,7 +127,7 @@ def test_a_list_without_processors_is_unknown():
     assert judged("VM,OS,vCPU,RAM,Disk\nA,Win2022,2,16,100\nB,Win2022,2,16,100").status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "clusters", "sure"), [("", 1, False), ("Exchange 2019", 2, True)])
 def test_a_name_alone_buys_no_cluster(role, clusters, sure):
     rows = "".join(f"app{number},8,16,100,,Win2022\n" for number in range(300))

@@ -20,7 +20,7 @@ from tests.support.designs.sized_designs import AS_OF, SITES, sized_design
 from tests.support.knowledge.failure_simulation import Drill, parts, place
 from tests.support.paths import ROOT
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SEEDS = (*range(60), 291)  # the last one stretches an FCI
@@ -99,7 +99,7 @@ def advice_for(seed):
     return advise(sized_design(random_parts(seed)), AS_OF)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_simulation_never_contradicts_met():
     tally = Counter()
     for seed in SEEDS:
@@ -193,7 +193,7 @@ def test_the_assessment_after_a_click_is_a_fresh_one():
     assert changed >= 4
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_cure_meets_its_row():
     cured = 0
     for seed in SEEDS[:12]:
@@ -222,7 +222,7 @@ def test_every_row_is_worded(language):
                 assert text.endswith("。" if language == "ja" else "."), text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_json_fits_its_schema():
     validator = jsonschema.Draft202012Validator(json.loads(SCHEMA.read_text(encoding="utf-8")))
     for seed in SEEDS[:4]:

@@ -61,7 +61,7 @@ def test_a_site_with_a_connection_to_azure_is_in_reach():
     assert is_plainly_met(assess_file("azure-line-denied", changes))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_the_line_to_azure_is_missing_only_where_it_is_denied(seed):
     witness, offsite = random.Random(seed).choices(("yes", "no", None), k=2)
@@ -71,7 +71,7 @@ def test_the_line_to_azure_is_missing_only_where_it_is_denied(seed):
     assert bool(unreachable(result)) == ("no" in answers and "yes" not in answers)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes",
     [{}, {"Mail": {"second_copy": {"site": "B"}}}, {"A": {"offsite": {"azure_mbps": 500}}}],
@@ -83,7 +83,7 @@ def test_a_dag_at_the_recovery_site_comes_before_azure(changes):
     assert (mail.deployment, mail.offsite, result.status) == ("dag", None, "met")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_dag_is_plainly_met_with_a_controller():
     assert is_plainly_met(assess_file("azure-over-dag", {"DC": CONTROLLER}))
 

@@ -258,7 +258,7 @@ def limited(seed):
     return answered(random_systems(seed), lambda _: new, limits)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(12))
 def test_a_proposed_backup_meets_the_limits_from_which_it_was_derived(seed):
     assessment = assessment_of(advise(limited(seed), AS_OF))
@@ -273,7 +273,7 @@ def test_a_proposed_backup_meets_the_limits_from_which_it_was_derived(seed):
             assert row.status == "met", row
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(6))
 def test_more_data_or_longer_retention_never_makes_a_store_smaller(seed):
     design, source = limited(seed), random.Random(seed)
@@ -296,7 +296,7 @@ def test_no_longer_stated_retention_makes_a_store_smaller():
     assert sizes == sorted(sizes)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(6))
 def test_without_a_limit_the_state_of_the_store_changes_nothing(seed):
     def result(design: Design):

@@ -87,7 +87,7 @@ def test_a_stated_throughput_settles_the_doubt_about_a_large_restore():
     assert is_plainly_met(assess_file("small-vm-restore", changes))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_on_slow_ports_a_restore_is_met_exactly_if_they_carry_it_in_time(seed):
     source = random.Random(seed)

@@ -12,7 +12,7 @@ from knowledge.search.changes import with_edited_answers
 from knowledge.search.proposals.variants import adopted, recommended
 from tests.support.example_advice import designed
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(("mirror", "lost"), [("four-copy-mirror", 0), ("two-way-mirror", inf)])

@@ -21,7 +21,7 @@ def row_lines(result):
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_the_miss_is_found(name):
     case = CASES[name]
@@ -33,7 +33,7 @@ def test_the_miss_is_found(name):
     assert (result.status, result.exit_status) == (status, status == "not-met"), "; ".join(lines)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_the_nearest_sound_design_is_met(name):
     result = assess(sized_design(CASES[name]["design"], CASES[name]["sound"]), AS_OF)

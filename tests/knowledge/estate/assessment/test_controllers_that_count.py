@@ -38,7 +38,7 @@ def test_the_recovery_site_gets_a_controller_beside_one_that_does_not_count(othe
     assert (result.status, conditions(result)) == ("met", [])
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes",
     [
@@ -54,7 +54,7 @@ def test_a_directory_without_a_copy_is_lost_beside_one_that_does_not_count(chang
     assert {row.workload for row in rows if row.status == "not-met"} == {"AD", "ERP"}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("other", "environment"), [("", "production"), ("environment: test", "test"), ("", "test")]
 )

@@ -74,7 +74,7 @@ LOST = dict.fromkeys(("rto", "rpo"), "not-met")
 PARTIAL = dict.fromkeys(("rto", "rpo", "retention"), "at-risk")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "app", "statuses", "cure"),
     [
@@ -146,7 +146,7 @@ def test_a_provider_is_judged_by_the_backup_of_its_site():
     assert [point.label for point, _ in cure_for_row(advice, rows(advice)["rto"]).changes] == ["B"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_recovery_points_are_named_and_do_not_count():
     copied = {"survive.site": "yes", "second_copy.site": "B", "second_copy.back_to": "up-to-24"}
     advice = advised({"machine_backup": "none"}, copied, far={"role": "dr"})
@@ -165,7 +165,7 @@ workloads: [{{name: APP, site: A, product: other, tier: Gold}}]
     assert len(rows(advise(loaded.design, AS_OF))) == count
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_it_is_told_without_any_answer(language):
     advice = advised(dict.fromkeys(BACKUP), dict.fromkeys(NEEDS))
@@ -179,7 +179,7 @@ def test_it_is_told_without_any_answer(language):
         assert phrase(key, language) in with_engineers_notes
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_requirement_reaches_the_table_the_decisions_and_the_json(language):
     advice = advised({"backup.restore_mb_s": 100, "backup.kept_days": 7, "backup.hours": None})
@@ -194,7 +194,7 @@ def test_a_requirement_reaches_the_table_the_decisions_and_the_json(language):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("site", [{"existing.backup": "yes"}, {"machine_backup": "none"}])
 @pytest.mark.parametrize(
     "app", [{}, {"tolerated.outage": DAY}, {"product": "sql-server", "tolerated.outage": 60}]
@@ -240,8 +240,7 @@ def assert_no_better(before, after):
             assert was.achieved[1] <= now.achieved[1]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(8))
 def test_more_hosts_replicas_and_sites_never_help(seed):
     design = backed_up(seed)
@@ -254,8 +253,7 @@ def test_more_hosts_replicas_and_sites_never_help(seed):
     assert_no_better(design, replace(larger, sites=(*larger.sites, vault)))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(6))
 def test_more_data_or_less_throughput_never_shortens_a_restore(seed):
     design, source = backed_up(seed), random.Random(seed)

@@ -42,7 +42,7 @@ def test_sharepoint_needs_a_full_edition(edition, status):
     assert assessed({"DB": SQL | {"sql_edition": edition}, "Portal": PORTAL}).status == status
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "expected"),
     [
@@ -115,7 +115,7 @@ def test_developer_edition_is_at_risk_in_production_only():
     assert assessed(database, environment="test").status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "copy"), [("sharepoint", "application"), ("other", "hyper-v-replica")]
 )
@@ -124,7 +124,7 @@ def test_sharepoint_is_proposed_a_standby_farm(product, copy):
     assert (assessment.status, assessment.blueprint.workloads["Portal"].copy.kind) == ("met", copy)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("limits", [{}, {"tolerated": {"outage": "1 min"}}])
 def test_sql_server_is_proposed_to_feed_the_standby_farm(limits):
     workloads = {"DB": SQL, "Portal": PORTAL | DISASTER | limits}
@@ -150,7 +150,7 @@ def test_data_guard_loses_nothing_within_a_site():
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("round_trip", "is_met"), [("up-to-5", True), ("more", False)])
 def test_data_guard_loses_nothing_over_a_short_line(round_trip, is_met):
     oracle = {"product": "oracle-database", "deployment": "vendor", "disaster": {"loss": "0 s"}}

@@ -150,7 +150,7 @@ def missed(assessment):
     return [(row.event, row.status, row.reason) for row in rows]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_what_is_denied_is_missed_and_its_neighbour_is_met(name):
     parts, row, change = CASES[name]
@@ -219,7 +219,7 @@ def test_only_another_stated_answer_sets_a_stated_one_aside(stated, question, va
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("standing", ["yes", "no"])
 @pytest.mark.parametrize("copy", [*WHOLE_MACHINES, "backup-restore"])
 @pytest.mark.parametrize("target", ["2012", "2012R2", "2019", "2022"])

@@ -88,7 +88,7 @@ def test_one_production_workload_puts_the_hosts_into_production():
     assert "use-production-checkpoints" in {task.id for task in live.tasks}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_document_names_the_test_system_and_its_edition():
     advice = advised({"Live": SQL, "Lab": SQL | FOR_TESTS})
     lines = report(advice, "en").splitlines()
@@ -96,7 +96,7 @@ def test_the_document_names_the_test_system_and_its_edition():
     assert "Development or test" in appendices(advice, "en")["answers"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("general", "stated"), [("unknown", "not-stated"), ("test", "unknown")])
 def test_an_unknown_environment_is_asked_for(general, stated):
     server = SQL | {"sql_edition": "developer", "environment": stated}

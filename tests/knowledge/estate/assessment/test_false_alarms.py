@@ -15,13 +15,13 @@ def retention_status(kept, back_to):
     return rows_of(result, "corruption", "retention")["App"].status
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_twelve_months_reach_back_a_year():
     assert is_plainly_met(assess_file("twelve-months-against-a-year"))
     assert retention_status("11 months", "1 year") == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_months_and_years_of_equal_length_meet_each_other(seed):
     halves = random.Random(seed).randint(1, 20)
@@ -48,7 +48,7 @@ def test_an_hourly_job_still_falls_behind_in_the_busy_hours():
     assert rows_of(result, "normal-operation", "bandwidth")[""].reason == "line-behind-in-peaks"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_a_job_whose_transfer_ends_within_its_interval_loses_at_most_two(seed):
     source = random.Random(seed)

@@ -14,7 +14,7 @@ def changed_answers(result, row):
     return {point.question: value for point, value in cure_for_row(result.advice, row).changes}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_it_gets_three_replicas_on_three_hosts_and_no_witness():
     result = assess_file(DESIGN)
     blueprint = result.assessment.blueprint
@@ -31,7 +31,7 @@ def test_its_takeover_is_at_risk_because_of_fencing():
     assert (row.status, row.reason) == ("at-risk", "group-on-linux")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_same_group_on_windows_is_a_pair_with_a_witness():
     result = assess_file(DESIGN, {"DB": {"guest_system": 2025}})
     group = result.assessment.blueprint.workloads["DB"].group
@@ -49,7 +49,7 @@ def test_two_replicas_are_not_supported_and_the_cure_is_a_third():
     assert "guest_witness" not in changes
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", WITNESSES)
 def test_a_stated_witness_is_refused(witness):
     result = assess_file(DESIGN, {"DB": {"guest_witness": witness}})

@@ -44,7 +44,7 @@ def test_a_database_gets_a_core_for_each_licensed_one(product, cores):
     assert clusters(proposed(design))[0].host.cores == cores
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("method", ["hyper-v-replica", "storage-replica"])
 @pytest.mark.parametrize("data", by_id("workload")["second_copy.data"].words)
 def test_a_copy_without_the_data_recovers_nothing(method, data):
@@ -55,7 +55,7 @@ def test_a_copy_without_the_data_recovers_nothing(method, data):
     assert {(row.status, bool(row.achieved)) for row in rows} == {expected}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hosts", "spare", "share", "status"),
     [
@@ -100,7 +100,7 @@ def test_a_line_that_stated_changes_overload_rests_on_no_assumption(mbps, turns)
     assert (row.status, row.is_at_risk_from_assumed_daily_change) == ("at-risk", turns)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("period", "is_set"), [("10-seconds", True), ("240-seconds", False)])
 def test_the_build_plan_sets_a_short_resiliency_period(period, is_set):
     advice = proposed(sized_design({"A": {"resiliency_period": period}, "APP": {}})).advice

@@ -111,7 +111,7 @@ CASES = {
 }
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("changes", "expected"), CASES.values(), ids=CASES)
 def test_verdict_and_reason(changes, expected):
     result = assessed(changes)

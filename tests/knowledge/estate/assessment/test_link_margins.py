@@ -9,6 +9,7 @@ from facts.design_file import parse, write
 from hyperv_ha_advisor import assess, choose, report
 from knowledge.plan.earlier_ids import decision_behind_id
 from tests.support.jobs.choosing import about, ordered, taken
+from tests.support.long_proofs import thinned
 from tests.support.paths import ROOT
 from tests.support.released_files import assert_saved_whole
 
@@ -61,8 +62,7 @@ def test_only_an_assumed_change_is_excused_from_the_usual_growth(site, needed, s
     assert ordered(estate(None, REPLICATED, site), "line", "Main") == sold
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("mbps", "has_note"), [(300, True), (None, True), (500, False)])
 def test_missing_room_for_growth_is_a_note(mbps, has_note):
     assert (
@@ -84,9 +84,8 @@ def test_a_backup_misses_only_at_the_low_end(mbps, site, status):
     assert rows["bandwidth"].status == rows["rpo"].status == status
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 2))
 def test_a_firm_miss_holds_at_the_low_end_and_an_ordered_link_is_met(seed):
     rng = random.Random(seed)
     system = rng.choice([REPLICATED, RESTORED]) | {"disk_gb": rng.randint(2000, 20000)}
@@ -133,7 +132,7 @@ def test_hosts_come_no_sooner_than_specified(hours, lead, status):
     assert row.achieved[0] > hours * HOUR
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_confirmed_restore_keeps_its_terms_and_reopens_for_a_higher_sold_speed():
     # 10 TB in 23 hours take 121 MB/s, and 160 with the margin.
     design = taken(estate(None, RESTORED, AT_FAR), "restore-hosts", "confirm")
@@ -155,7 +154,7 @@ def test_a_confirmation_of_1_8_holds_at_any_speed():
     assert about(parse(stored.replace("gb: 2000", "gb: 25000")).design, "restore-hosts").is_made
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("disk_gb", "is_slow"), [(TEN_TB, False), (2000, True)])
 @pytest.mark.parametrize("site", [{}, AT_FAR])
 def test_the_ports_proposed_for_a_tiny_second_site_fail_no_restore(site, disk_gb, is_slow):
@@ -168,7 +167,7 @@ def test_the_ports_proposed_for_a_tiny_second_site_fail_no_restore(site, disk_gb
     ) == is_slow
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_proposed_ports_cap_a_restore_like_specified_ones():
     shop = REPLICATED | {"name": "Shop", "disk_gb": 100}
     fast = {"offsite": AT_FAR["offsite"] | {"restore_mb_s": 500}}
@@ -177,7 +176,7 @@ def test_proposed_ports_cap_a_restore_like_specified_ones():
         assert result.assessment.blueprint.sites["Main"].backup.offsite.restore_mb_s == 100
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("disk_gb", "place"), [(TEN_TB, "third-place"), (2000, "second-site")])
 def test_no_copy_is_proposed_behind_ports_that_miss_the_rto(disk_gb, place):
     slow = {"adapters_speed": "below-10"}
@@ -186,7 +185,7 @@ def test_no_copy_is_proposed_behind_ports_that_miss_the_rto(disk_gb, place):
     assert result.status == "met"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mbps", "system", "site", "id_of_1_8"),
     [
@@ -206,8 +205,7 @@ def test_a_link_that_is_still_too_slow_keeps_its_id(mbps, system, site, id_of_1_
     assert decision_behind_id(assess(estate(mbps, system, site)).advice, id_of_1_8)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_raised_link_is_not_told_as_added_bandwidth():
     text = report(assess(estate(200, REPLICATED)))
     assert "has 200 Mbps" in text

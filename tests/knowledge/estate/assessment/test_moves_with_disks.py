@@ -53,7 +53,7 @@ def ordered(assessment, kind):
     return sum(item.count for item in assessment.order_items if item.kind is kind)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "site",
     [
@@ -71,7 +71,7 @@ def test_running_machines_move_with_their_disks(site):
     assert not assessment.blueprint.clusters[row.cluster].clustered
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "workload"),
     [
@@ -117,7 +117,7 @@ def test_more_disk_space_is_the_cure():
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_maintenance_is_met_only_if_whole_disks_fit_on_the_other_hosts(seed):
     chance = random.Random(seed)

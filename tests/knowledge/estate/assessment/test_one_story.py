@@ -18,7 +18,7 @@ from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.text.explanation import noted_text
 from tests.support.designs.sized_designs import AS_OF, sized_design
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SEEDS = range(30)

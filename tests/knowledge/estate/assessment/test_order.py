@@ -106,7 +106,7 @@ def test_licences_follow_the_newest_guest():
     assert "Automatic activation does not cover" in text
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("database", "assurance", "expected", "shown"),
     [
@@ -170,7 +170,7 @@ def test_existing_equipment_is_not_ordered():
     assert (lines(result, "server"), lines(result, "storage-system")) == ([("", 1)], [])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("standing", [False, True])
 def test_the_list_stays_whole_when_a_variant_is_taken(standing):
     site = {"shared_storage": None, "volume_gb": None, "standing": standing}

@@ -43,7 +43,7 @@ def covered(design):
 IN_GUESTS = {"second_copy": {"data": "iscsi"}, "backup": {"method": "in-guests"}}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workloads", "targets"),
     [
@@ -60,7 +60,7 @@ def test_only_a_target_that_covers_the_data_depends_on_its_protection(workloads,
     assert covered(design(*workloads)) == targets
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_says_that_restore_and_disaster_depend_on_it():
     text = report(assess(design(FILES | RESTORE | DISASTER)), "en")
     verdict = next(line for line in text.splitlines() if line.startswith("**"))
@@ -70,7 +70,7 @@ def test_the_rationale_says_that_restore_and_disaster_depend_on_it():
     assert "with conditions" not in happens(text, "a host fails")["Files"].way
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_that_protection_only_those_targets_are_missed():
     plain = design(FILES | RESTORE | DISASTER)
     rows = assess(taken(plain, TOPIC, "deny")).assessment.rows
@@ -81,7 +81,7 @@ def test_without_that_protection_only_those_targets_are_missed():
     assert covered(taken(plain, TOPIC, "confirm")) == set()
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rpo", "hours"), [("30 min", 1), ("0", 1), ("59 min", 1), ("1 h", 1), ("4 h", 4), ("2 d", 24)]
 )

@@ -149,7 +149,7 @@ def test_the_target_of_a_guest_cluster_is_lost_with_its_building(database, statu
     assert {row.status for row in rows} == {status}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "deployment", "count"),
     [
@@ -210,8 +210,7 @@ def test_azure_is_a_place_with_a_line(mbps, state):
     assert {("azure", "azure", "new"), ("line", "azure", state)} <= found
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_third_site_is_sized_licensed_and_ordered():
     advice = advised({"B": TO_BE_SIZED, "C": TO_BE_SIZED, "APP": EXTENDED})
     result = assessment_of(advice)
@@ -253,7 +252,7 @@ def test_a_third_copy_without_room_is_not_met(third, reason):
     assert result.exit_status == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "gpu", "count"),
     [
@@ -270,7 +269,7 @@ def test_gpus_are_listed_and_named_as_not_sized(site, gpu, count):
     assert ("GPUs, which are not sized: RENDER" in report(advice, "en")) == bool(gpu)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("hosts", "restarts"), [(3, False), (4, True)])
 def test_a_single_host_is_not_said_to_restart_its_machines(hosts, restarts):
     advice = advised({"A": {"host_count": hosts}, "APP": {}, "EDGE": {"cluster": "DMZ"}})
@@ -318,7 +317,7 @@ def test_a_usb_device_server_stands_wherever_its_machine_may_run(sites, needs, p
 CONTROLLER = {"product": "ad-domain-controller", "processors": 2}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("third", "controller", "added", "reasons"),
     [
@@ -343,7 +342,7 @@ GROUP = {"product": "sql-server", "deployment": "ag", "instances": 2}
 FAST = {"tolerated": {"outage": "2 min"}}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parts", "gone"),
     [
@@ -410,7 +409,7 @@ def without(result, *gone):
     return evaluate(replace(result.blueprint, infrastructure=tuple(kept)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(14))
 def test_every_part_is_accounted_for_and_missed_when_removed(seed):
     result = random_assessment(seed)

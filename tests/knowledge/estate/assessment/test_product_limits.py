@@ -35,7 +35,7 @@ def on_sql_server(product, release, as_of=TODAY, **answers):
     return misses(advise(design({"APP": product, "DB": server}, host_count=4), as_of))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "release", "expected"),
     [
@@ -107,7 +107,7 @@ def test_skype_needs_a_core_for_each_virtual_processor_of_its_hosts(product, cor
     assert misses(advise(stated, TODAY)) == expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_large_site_is_not_sized_by_the_ratio_of_skype():
     apps = {f"Apps{n}": {"product": "other", "instances": 50, **SIZE} for n in range(4)}
     advice = recommended(design({"W": SKYPE | SIZE, **apps}), TODAY)

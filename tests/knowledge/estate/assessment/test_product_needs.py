@@ -56,7 +56,7 @@ def test_a_witness_disk_of_guests_needs_reservations(reservations):
     assert ("witness-unavailable" in missed(result)) == (reservations == "no")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_proposed_group_for_configuration_manager_gets_enterprise():
     result = judged(SITE_DATABASE)
     assert is_plainly_met(result)
@@ -64,7 +64,7 @@ def test_a_proposed_group_for_configuration_manager_gets_enterprise():
     assert "Configuration Manager supports no basic" in report(result, "en", appendices=True)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_configuration_manager_refuses_a_stated_basic_group():
     basic = {"Site database": {"deployment": "ag", "sql_edition": "standard", "tolerated": None}}
     result = judged(SITE_DATABASE, basic)
@@ -115,7 +115,7 @@ def test_nested_volumes_can_be_planned_away():
     assert judged(POOL, {"Main": nested | plan}).status == "met"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("deployment", "cores"),  # Software Assurance covers a partner that nobody reads
     [
@@ -147,7 +147,7 @@ def test_each_least_number_of_members_has_its_record():
             assert figure(record, "machines") >= 2
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_linux_has_no_mirroring():
     row = missed(judged("linux-mirroring"))["mirroring-on-linux"]
     assert row.status == "not-met"
@@ -165,14 +165,14 @@ def test_two_replicas_on_linux_are_told_of_a_third_and_of_no_witness():
     assert is_plainly_met(judged("linux-two-replicas", {"DB": three}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_three_replicas_on_two_hosts_are_told_of_no_witness():
     result = judged("linux-two-replicas", {"Main": {"host_count": 2}, "DB": {"instances": 3}})
     row = missed(result)["quorum-on-linux"]
     assert "witness" not in cure_or_hint_text(result.advice, row, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_standard_on_linux_is_told_of_the_configuration_only_replica_first():
     text = report(judged("linux-standard"), "en")
     tables = text.partition("###")[2]  # the opening has only the result and its fix
@@ -190,7 +190,7 @@ def test_the_bays_of_a_server_include_those_of_the_cache():
     assert is_plainly_met(result)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_flash_needs_no_cache_bays_and_an_array_no_bays():
     assert dict(ordered(judged(POOL), "server")[0].details)["bays"] == 6
     assert "bays" not in dict(ordered(judged(PAIR), "server")[0].details)

@@ -87,7 +87,7 @@ def missed(answers):
     return {(row.key, row.values) for row in rows if row.status in ("not-met", "at-risk")}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("question", "who", "modest", "excessive", "others"), PROMISES)
 def test_a_promise_that_is_not_kept_is_a_missed_row(question, who, modest, excessive, others):
     kept, broken = (

@@ -27,7 +27,7 @@ def loss_row(result, event="site-loss", name="ERP"):
     return rows_of(result, event, "rpo")[name]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_database_of_another_product_is_copied_as_often_as_its_dependant():
     result = assess_file("provider-loss-proposed", {"DC": CONTROLLER})
     assert result.assessment.blueprint.workloads["PostgreSQL"].copy.interval_s == 30
@@ -35,7 +35,7 @@ def test_a_database_of_another_product_is_copied_as_often_as_its_dependant():
     assert is_plainly_met(result)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_provider_keeps_the_usual_interval_where_that_is_enough():
     changes = {"DC": CONTROLLER, "ERP": {"disaster": {"loss": "10 min"}}}
     result = assess_file("provider-loss-proposed", changes)
@@ -43,14 +43,14 @@ def test_a_provider_keeps_the_usual_interval_where_that_is_enough():
     assert is_plainly_met(result)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_unknown_limit_leaves_a_distant_provider_with_its_replica():
     result = assess_file("provider-loss-proposed", {"ERP": {"disaster": {"loss": "unknown"}}})
     assert result.assessment.blueprint.workloads["PostgreSQL"].copy.kind == "hyper-v-replica"
     assert result.status == "unknown"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_preferred_interval_stays_and_the_cure_is_about_the_provider():
     result = assess_file(
         "provider-loss-proposed", {"PostgreSQL": {"wishes": {"replica_interval": "15-minutes"}}}
@@ -62,8 +62,7 @@ def test_a_preferred_interval_stays_and_the_cure_is_about_the_provider():
     }
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_provider_with_only_a_daily_backup_misses_the_limit_of_its_dependant():
     result = assess_file("provider-loss-backup")
     row = loss_row(result)
@@ -71,7 +70,7 @@ def test_a_provider_with_only_a_daily_backup_misses_the_limit_of_its_dependant()
     assert "It loses the data that PostgreSQL loses." in report(result, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes", [{"ERP": {"disaster": {"loss": "1 d"}}}, {"PostgreSQL": {"stateful": "no"}}]
 )
@@ -79,7 +78,7 @@ def test_a_daily_backup_is_enough_for_a_day_or_without_data(changes):
     assert assess_file("provider-loss-backup", {"DC": CONTROLLER, **changes}).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_without_the_preference_for_a_backup_the_provider_is_replicated():
     changes = {"DC": CONTROLLER, "PostgreSQL": {"wishes": None}}
     assert is_plainly_met(assess_file("provider-loss-backup", changes))
@@ -122,7 +121,7 @@ def test_the_loss_is_unknown_while_the_interval_of_a_provider_is_not_stated():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_loss_is_unknown_while_the_age_of_the_backup_of_a_provider_is_not_stated():
     changes = {
         "A": {"offsite": {"backup_hours": None, "new_store": "none"}},
@@ -136,7 +135,7 @@ def test_disks_of_a_provider_that_no_copy_holds_are_lost_to_its_dependant():
     assert loss_row(assess_file("provider-loss-proposed", {"PostgreSQL": provider})).status != "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_cure_covers_a_workload_and_its_provider():
     hourly = {**VENDOR, "second_copy": {"interval": "1 h"}}
     changes = {"PostgreSQL": hourly, "ERP": {**hourly, "disaster": {"loss": "30 min"}}}
@@ -165,7 +164,7 @@ def chained(providers, erp):
     return workloads
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_a_workload_loses_the_most_of_all_that_keep_its_data(seed):
     source = random.Random(seed)
@@ -187,7 +186,7 @@ def test_a_workload_loses_the_most_of_all_that_keep_its_data(seed):
     assert (row.status == "met") == (longest < HOUR)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_the_advisor_copies_every_provider_often_enough(seed):
     sites, event, key = (

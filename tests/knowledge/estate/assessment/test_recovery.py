@@ -16,6 +16,7 @@ from knowledge.text.estate import order
 from knowledge.text.estate.verdict import design_verdict_with_sources
 from tests.support.designs.design_files import SIZE, assess_file, rows_of
 from tests.support.designs.sized_designs import AS_OF, merged, sized_design
+from tests.support.long_proofs import thinned
 from tests.support.outputs.rationale import chapter
 
 DESIGNS = Path(__file__).with_name("recovery_designs")
@@ -41,7 +42,7 @@ NO_STORAGE = dict.fromkeys(("fc-san", "iscsi", "shared-sas", "smb3", "s2d"), "no
 RUNNING = {"standing": "yes", "host_count": 3, "shared_storage": {"fc-san": "yes"}}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "changes", "status"),
     [
@@ -100,7 +101,7 @@ def test_a_measured_time_does_not_revive_what_has_no_copy():
     assert assess(sized_design({"APP": app}), AS_OF).status == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_providers_follow_to_the_recovery_site_of_a_stated_design():
     changes = {
         "ERP": {"depends_on": "RDS"},
@@ -126,7 +127,7 @@ def test_a_row_names_the_lost_site_and_the_site_that_it_also_needs():
     assert lost == {("Branch",)}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "ordered"),
     [
@@ -142,8 +143,7 @@ def test_a_line_is_ordered_or_missing_but_never_both(changes, ordered):
     assert ("replica_mbps" in missing) != ordered
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(language):
     result = judged("hospital")
@@ -161,8 +161,7 @@ def test_an_assumed_change_is_a_marked_range_wherever_the_bandwidth_shows(langua
     assert not bare
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "changes", "status"),
     [
@@ -207,9 +206,8 @@ def test_what_a_lagging_partner_loses_when_a_host_fails(group, site, status, rea
     assert (row.status, row.reason) == (status, reason)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(28))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(28), 2))
 def test_a_redundant_member_with_room_worsens_no_row_unless_the_row_says_why(seed):
     pick = random.Random(seed).choice
 

@@ -10,7 +10,7 @@ from knowledge.text.plan.fixes import cure_or_hint_text
 from tests.support.designs.sized_designs import AS_OF, sized_design
 from tests.support.finished_designs import finished
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SIZE = {"site": "A", "product": "other", "memory": 8, "processors": 4, "disk_gb": 100}

@@ -59,8 +59,7 @@ def sql_cores(result):
     return sum(item["quantity"] for item in order if item["kind"] == "sql-licence")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "group", ["deployment: ag", "deployment: fci, guest_storage: {iscsi: yes}"]
 )
@@ -94,7 +93,7 @@ def test_a_short_outage_is_proposed_two_local_members(edition, link, copy):
     assert (workload.deployment, workload.copy.kind) == ("ag", copy)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_row_of_a_basic_group_shows_its_local_partner():
     result = judged(f"{STANDARD}, tolerated: {{outage: 15 min}}, disaster: {{outage: 4 h}}")
     row = method_table(result.advice, "W", "New").method_row(Event.HOST, "application")
@@ -102,7 +101,7 @@ def test_the_row_of_a_basic_group_shows_its_local_partner():
     assert (row.workload.group.members, row.workload.copy.kind) == (2, "log-shipping")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_basic_group_that_may_lose_nothing_has_its_partner_at_the_other_site():
     limits = "disaster: {outage: 5 min, loss: 0}"
     result = judged(f"{STANDARD}, {limits}", link="round_trip: up-to-5")
@@ -114,7 +113,7 @@ def test_log_shipping_does_not_make_room_for_a_third_replica():
     assert (result.status, missed(result)) == ("not-met", ["edition-too-small"])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "workload",
     [
@@ -129,7 +128,7 @@ def test_one_dhcp_partner_stands_at_each_site(workload):
     assert outage(result, Event.SITE).achieved == outage(result, Event.HOST).achieved == TAKEOVER
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("disaster", ["", ", disaster: {outage: 5 min}"])
 def test_dhcp_failover_of_three_is_not_met(disaster):
     result = judged("product: dhcp-server, deployment: dhcp-failover, instances: 3" + disaster)
@@ -144,8 +143,7 @@ def test_a_dhcp_cluster_is_one_partner_and_the_other_needs_no_quorum():
     assert {"set-up-dhcp-failover", "relay-to-both-dhcp-servers"} <= notes(result)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("stated", "members"),
     [
@@ -179,7 +177,7 @@ def site_losses(result):
     return [(fate.loss, fate.stateless_image) for fate in failure.fates]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_synchronous_copy_loses_no_data():
     hosts = "host_edition: datacenter"
     result = judged(
@@ -199,7 +197,7 @@ def test_a_stateless_replica_keeps_no_data():
     assert site_losses(result) == [((0, 0), True)]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hq", "lost"),
     [
@@ -214,7 +212,7 @@ def test_an_existing_backup_of_unstated_age_has_no_upper_bound(hq, lost):
     assert (row.verdict, row.loss.achieved) == ("insufficient", lost)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("site", "status"), [("DR", "met"), ("HQ", "unknown")])
 def test_missing_restore_figures_concern_only_the_loss_of_their_site(site, status):
     other = "HQ" if site == "DR" else "DR"

@@ -52,7 +52,7 @@ workloads:
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_restore_that_needs_more_than_the_ports_is_at_risk_until_they_are_faster():
     # 64 TB take 18 h at the 1,000 MB/s of a 10 Gbps port, and 7 h at 25 Gbps.
     result = result_of(large_restore())
@@ -69,7 +69,7 @@ def test_ports_that_restore_in_time_raise_no_alarm(changes):
     assert misses(result_of(large_restore(**changes))) == set()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_backup_server_has_to_survive_the_site():
     server = f"  - {{name: Backup, site: Works, product: other, {SIZE}, backup: {{server: yes}}}}"
     result = result_of(large_restore(hours=24, others=server))
@@ -97,7 +97,7 @@ def methods(result):
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_systems_recover_where_their_database_does():
     result = result_of(web_on_a_group())
     restore, azure = "backup-restore", "azure-site-recovery"

@@ -32,7 +32,7 @@ def stored_gb(result, cluster="A-1"):
     return result.capacities[cluster].space.needed.disks / GIB
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "expected"),
     [
@@ -101,7 +101,7 @@ ON_VHD_SET = "deployment: fci, wishes: {guest_storage: vhd-set}"
 ON_ISCSI = "deployment: fci, guest_storage: {iscsi: yes}, wishes: {guest_storage: iscsi}"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replication", "workload", "minutes"),
     [

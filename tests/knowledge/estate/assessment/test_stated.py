@@ -132,7 +132,7 @@ def test_owned_servers_of_a_stated_size_are_judged(memory, expected):
     assert standing(advice_on("owned-servers", {"host_count: 2": sized})) is expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_sharepoint_depends_on_a_database_until_one_is_listed():
     assert conditions(advice_on("sharepoint-without")) == {("database", "A")}
     database = "- {name: DB, site: A, product: sql-server, processors: 4, memory: 32, disk_gb: 300}"
@@ -200,8 +200,7 @@ def test_linux_guests_need_no_controller():
     assert standing(advice_on("controller-lost", linux)) is DisplayStatus.MET
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("language", "words", "in_summary"),
     [
@@ -222,7 +221,7 @@ def test_exchange_needs_a_controller_at_each_of_its_sites(language, words, in_su
     assert {fact["question"] for fact in published["presumed"]} == {"local_controller"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exchange_beside_listed_controllers_is_plainly_met():
     listed = "workloads:\n" + CONTROLLER.replace("site: A", "site: Main")
     assert (
@@ -231,7 +230,7 @@ def test_exchange_beside_listed_controllers_is_plainly_met():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_web_server_that_keeps_data_gets_no_farm():
     advice = advice_on("stateful-web")
     assert misses(advice) == {("Web", "rto", "not-met")}
@@ -264,7 +263,7 @@ def test_a_requirement_that_nothing_judges_is_unknown_and_named():
     assert "Two nodes on one host" in design_status_text(briefing_of(advice), "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_line_from_azure_to_the_providers_is_a_condition_until_it_is_stated():
     assert conditions(advice_on("providers-beside-azure")) == {("azure-line", "DR")}
     connected = {"role: dr": "role: dr, offsite: {azure: yes}"}
@@ -283,7 +282,7 @@ def test_a_gpu_is_ordered_for_a_replica_on_hosts_in_operation():
     assert {item.site for item in order if item.kind == "gpu"} == {"B"}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "is_met"), [("main", True), ("dr", False)])
 def test_two_buildings_stand_for_the_site_beside_a_branch_but_not_beside_a_recovery_site(
     role, is_met

@@ -21,7 +21,7 @@ def summary(advice):
     return report(advice, "en").partition("\n## 2")[0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_iscsi_in_guests_puts_the_copy_at_risk_and_asks_who_uses_it():
     advice = advice_on("3")
     rows = [row for row in assessment_of(advice).rows if row.status != "met"]
@@ -34,7 +34,7 @@ def test_iscsi_in_guests_puts_the_copy_at_risk_and_asks_who_uses_it():
     assert "We still need this information: Disks of the VM for ARCHIVE." in summary(advice)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "replacements",
     [
@@ -59,7 +59,7 @@ def test_a_backup_inside_the_guests_holds_their_iscsi_disks():
     assert {NOT_COPIED, NOT_BACKED_UP} & found == {NOT_COPIED}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_live_migration_on_rdma_storage_ports_raises_no_alarm():
     advice = advice_on("6a")
     assert not warnings(advice)
@@ -97,7 +97,7 @@ def test_a_plan_without_ports_for_itself_or_the_pool_is_not_built(replacements):
     assert assessment_of(advice_on("6b", replacements)).blueprint.unfollowed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_upgrade_is_in_the_main_text_with_its_path_and_caveat():
     text = (
         report(advice_on("upgrade"), "en").partition("Upgrade of the hosts")[2].partition("##")[0]
@@ -109,14 +109,14 @@ def test_an_upgrade_is_in_the_main_text_with_its_path_and_caveat():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_vendor_pair_is_asked_what_it_needs_from_the_switch():
     assert "what it needs from the virtual switch" in report(advice_on("upgrade"), "en")
     single = advice_on("upgrade", {"vendor, instances: 2": "standalone"})
     assert "vendor-pair-needs-the-switch" not in warnings(single)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("replacements", [{}, {"  - {name: WIKI": "#"}])
 def test_the_risks_are_named_by_consequence(replacements):
     advice = advice_on("7", replacements)

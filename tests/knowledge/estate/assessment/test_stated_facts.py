@@ -47,7 +47,7 @@ def planned(result):
     return {change.key.question: change.today for change in changes}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_settings_that_a_running_replica_needs_are_a_condition():
     result = judged(RUNNING)
     (condition,) = briefing_of(result.advice).conditions
@@ -71,8 +71,7 @@ def test_settings_that_are_stated_new_or_without_a_weaker_option_are_no_conditio
     assert is_plainly_met(judged(RUNNING, changes))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "english", "japanese"),
     [
@@ -93,13 +92,13 @@ def test_a_setting_that_no_question_asks_is_confirmed_or_denied(changes, english
     assert after_choice(result, "deny").status == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_encryption_of_another_running_copy_is_a_condition():
     job = {f"wishes: {{{REPLICA}}}": "second_copy: {interval: 1 min}"}
     assert "the encryption of the running replication" in summary_chapter(judged(RUNNING, job))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_volumes_of_a_running_pool_have_to_hold_the_vms():
     result = judged(POOL)
     assert misses(result) == {("disk", "not-met")}
@@ -110,8 +109,7 @@ def test_the_volumes_of_a_running_pool_have_to_hold_the_vms():
     assert ("disk", "not-met") in misses(judged(POOL, roomy | {"3840": "480"}))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_job_of_an_owned_product_is_judged():
     result = judged(JOB)
     row = rows_of(result, "site-loss", "rpo")["App"]
@@ -134,8 +132,7 @@ def test_a_running_replica_is_not_credited_beside_a_longer_interval():
     assert misses(judged(RUNNING, RELAXED | daily)) == {("stated-answer", "unknown")}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_storage_in_the_guests_is_not_taken_to_be_replicated():
     result = judged("guest-storage")
     assert misses(result) == {("stated-answer", "unknown")}
@@ -145,7 +142,7 @@ def test_storage_in_the_guests_is_not_taken_to_be_replicated():
     assert is_plainly_met(judged("guest-storage", inside))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_devices_count_with_every_product():
     assert judged("device").status == "not-met"  # a whole GPU is not clustered before 2025
     dongle = judged("device", {"gpu: whole, ": ""})
@@ -161,8 +158,7 @@ def test_the_only_switch_of_a_running_cluster_stops_its_vms(switches):
     assert is_plainly_met(result)  # nothing requires that a switch may fail
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_row_of_a_running_replica_has_its_stated_interval():
     result = judged("row-of-replaced")
     row = rows_of(result, "site-loss", "rpo")["Apps"]
@@ -171,7 +167,7 @@ def test_the_row_of_a_running_replica_has_its_stated_interval():
     assert is_plainly_met(judged("row-of-replaced", {"15-minutes": "5-minutes"}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_running_replica_with_kerberos_is_not_called_encrypted():
     stated = f"{REPLICA}, replica_interval: 30-seconds, replica_authentication: kerberos"
     result = judged(RUNNING, {REPLICA: stated})
@@ -192,7 +188,7 @@ def test_data_outside_the_disks_ends_the_assumption_on_iscsi(used, is_assumed):
     assert (AssumedAnswer("guests_use_iscsi", "no") in statements) == is_assumed
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("mbps", "is_short"), [(1, True), (200, False)])
 def test_backups_avoid_a_link_that_is_too_slow(mbps, is_short):
     changes = {
@@ -207,7 +203,7 @@ def test_backups_avoid_a_link_that_is_too_slow(mbps, is_short):
     assert "line" not in {item.kind for item in result.assessment.order_items}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "words"), [("en", "over this WAN link"), ("ja", "この回線では")]
 )
@@ -216,7 +212,7 @@ def test_the_speed_of_a_line_without_copies_is_named_as_unused(language, words):
     assert words in report(judged(RUNNING, local), language)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("loss", "second_site_runs", "is_condition"),
     [("1 h", "yes", True), ("3 h", "yes", False), ("1 h", "no", False)],

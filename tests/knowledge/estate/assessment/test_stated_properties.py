@@ -67,7 +67,7 @@ def check_undisturbed(before, after):
     assert [risk for risk in later if risk in risks] == risks
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_a_trivial_workload_hides_no_risk_and_changes_no_method(seed):
     design = random_design(seed, workloads=2)
@@ -75,8 +75,7 @@ def test_a_trivial_workload_hides_no_risk_and_changes_no_method(seed):
     check_undisturbed(before, advise(with_trivial_workload(design), AS_OF, before))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "topology"), [*enumerate(TOPOLOGIES)])
 def test_nor_does_it_where_the_architecture_is_proposed(seed, topology):
     design = random_estate(seed, 6, topology)
@@ -125,8 +124,7 @@ def is_named(advice, text, point, value):
     return any((row.workload, row.required) == (point.label, value) for row in assessment.rows)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", [1, 10])
 def test_every_stated_answer_changes_the_result_or_is_in_the_document(seed):
     advice = advise(random_design(seed, workloads=2), AS_OF)

@@ -16,6 +16,7 @@ from knowledge.estate.blueprint.model import AnswerKey
 from knowledge.reasoning.advisor import advise
 from knowledge.reasoning.resolved_answers import resolved_answers_of
 from knowledge.search.changes import Point, design_with_changes
+from tests.support.long_proofs import thinned
 from tests.support.random_systems import AS_OF
 
 SIZES = {"processors": 2, "memory": 8, "disk_gb": 100}
@@ -79,10 +80,12 @@ def demands(question, source):
     ] or ["yes"]
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [0, 7, *(pytest.param(seed, marks=pytest.mark.sweep) for seed in (1, 4, 6, 8, 11, 12))]
+    "seed",
+    thinned(
+        [0, 7, *(pytest.param(seed, marks=pytest.mark.slow) for seed in (1, 4, 6, 8, 11, 12))], 4
+    ),
 )
 def test_a_plain_verdict_has_a_met_row_for_each_stated_requirement(seed):
     sound, source = (
@@ -122,8 +125,7 @@ def is_held(advice, question, value):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("is_pattern_stated", [True, False])
 def test_each_fact_of_a_site_in_operation_is_held_and_its_absence_is_named(is_pattern_stated):
     sound = advise(estate(1, most=2), AS_OF)
@@ -160,7 +162,7 @@ def is_named_once_removed(advice, key):
     return not is_asked or question.default in ("no", "none", "not-stated", NO_LIMIT)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 @pytest.mark.parametrize("provider", ["ad-domain-controller", "sql-server"])
 def test_leaving_out_a_provider_that_misses_earns_a_condition(seed, provider):

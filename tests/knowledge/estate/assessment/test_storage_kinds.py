@@ -51,7 +51,7 @@ def shortage(result):
     return HostNetworks(result.assessment.blueprint, "Main", "en").too_few_ports_warning
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "copies", "fewest"),
     [
@@ -70,7 +70,7 @@ def test_the_ports_for_storage_count_against_those_of_the_host(kind, copies, few
     assert shortage(short).startswith("Too few ports")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_report_counts_the_ports_for_a_share():
     report = in_one(with_ports("smb3", 4).advice, "en")
     assert "Each host needs 4 ports and has 4." in report
@@ -84,8 +84,7 @@ def test_networks_share_ports_where_the_mirror_leaves_too_few_for_one_each():
     assert ordered_ports(with_ports("virtual-san", 8, more=more)) <= 8
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", storage_kinds_by_id())
 @pytest.mark.parametrize("speed", ["from-10", "below-10"])
 def test_verdict_order_list_and_drawing_agree_on_the_ports(kind, speed):
@@ -112,7 +111,7 @@ def survives_a_location(result):
     return any((row.event, row.measure, row.status) == ("site-loss", "rto", "met") for row in rows)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", storage_kinds_by_id())
 @pytest.mark.parametrize("replication", REPLICATIONS)
 def test_a_location_is_survived_only_by_a_replication_that_the_storage_has(kind, replication):
@@ -131,7 +130,7 @@ def test_a_location_is_survived_only_by_a_replication_that_the_storage_has(kind,
     assert refused == (kind not in ARRAYS and replication in BY_STORAGE_REPLICA)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stated", ["", "shared_storage: {s2d: yes, iscsi: yes}"])
 @pytest.mark.parametrize("replication", BY_ARRAYS)
 def test_the_advisor_chooses_an_array_where_arrays_replicate(stated, replication):
@@ -177,7 +176,7 @@ def test_storage_replica_between_arrays_is_met_beside_a_pool_that_it_cannot_stre
     assert (built.kind, built.replication, result.status) == ("iscsi", "storage-replica", "met")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("array", ["fc-san", "iscsi"])
 @pytest.mark.parametrize("replication", [*BY_ARRAYS, *BY_STORAGE_REPLICA])
 @pytest.mark.parametrize("wished", [False, True])
@@ -200,7 +199,7 @@ NO_CAMPUS = [
 ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [kind for kind in storage_kinds_by_id() if kind not in ARRAYS])
 @pytest.mark.parametrize("replication", REPLICATIONS)
 @pytest.mark.parametrize("hosts", [{}, *NO_CAMPUS], ids=str)
@@ -210,7 +209,7 @@ def test_storage_that_is_offered_but_not_built_changes_no_verdict(kind, replicat
     assert verdicts(both) == verdicts(stretched_site(f"{built}: yes", replication, **hosts))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stated", ["s2d: yes", "s2d: yes, iscsi: yes"])
 @pytest.mark.parametrize("hosts", NO_CAMPUS, ids=str)
 def test_a_refused_pool_is_built_by_override_and_is_not_met(stated, hosts):

@@ -63,8 +63,7 @@ def test_only_a_rise_in_speed_orders_switches(answers, expected):
     assert "switch-speed" not in conditions(result)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_existing_switches_of_that_speed_are_a_confirmed_condition_with_a_way_back():
     offered = decision_on(result_of(works(FASTER)), TOPIC)["choices"]
     assert [(entry["id"], entry["recommended"]) for entry in offered] == [

@@ -36,7 +36,7 @@ def misses(advice):
     return {(row.status, row.reason) for row in assessment_of(advice).rows if row.status != "met"}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "expected"),
     [
@@ -91,7 +91,7 @@ def test_express_has_no_availability_group(edition, expected):
     assert misses(advised({"DB": SQL | {"deployment": "ag", "sql_edition": edition}})) == expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("witness", "is_assumed"), [({}, True), ({"witness": {"azure": "yes"}}, False)]
 )
@@ -100,7 +100,7 @@ def test_azure_for_copies_is_not_called_unavailable(witness, is_assumed):
     assert ("No cloud witness is available" in text) == is_assumed
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_condition_beside_a_single_switch_is_about_the_hosts():
     site = RUNNING | {"switches": 1, "shared_storage": {"iscsi": "yes"}}
     text = report(advised({"App": {}}, [site]), "en")
@@ -108,8 +108,7 @@ def test_the_condition_beside_a_single_switch_is_about_the_hosts():
     assert "adapters of the hosts" not in report(advised({"App": {}}, [RUNNING]), "en")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "cause"),
     [
@@ -128,8 +127,7 @@ def test_a_refused_running_cluster_is_told_by_its_cause(fault, cause):
     assert "the replication of App" not in text
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("sound_sites", [0, 3])
 def test_the_overview_marks_a_fallback_however_many_sites_it_draws(sound_sites):
     others = [RUNNING | {"name": f"Plant {n}", "host_count": 2 + n} for n in range(sound_sites)]
@@ -158,7 +156,7 @@ def test_a_planned_sql_release_needs_licences_without_assurance(others, assured,
     assert cores(advice, Kind.SQL_LICENCE) == ordered
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("server", "is_said"), [(UPGRADED, True), (SQL, False)])
 def test_assurance_that_spares_an_order_is_listed_as_assumed(server, is_said):
     text = report(advised({"DB": server}, [RUNNING]), "en")
@@ -174,7 +172,7 @@ def test_a_planned_guest_newer_than_the_hosts_needs_licences(guest, assured, ord
     assert cores(advice, Kind.WINDOWS_LICENCE) == ordered
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "said"),
     [
@@ -192,8 +190,7 @@ def test_a_release_is_named_as_its_product_does(workload, said):
     assert "or Subscription Edition" not in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("product", "loss", "expected"),
     [

@@ -14,7 +14,7 @@ def maintenance_status(changes=None):
     return rows_of(assess_file(DESIGN, changes), "maintenance", "survival")["Office"].status
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_each_vendor_needs_a_free_host_for_maintenance():
     result = assess_file(DESIGN)
     memory = rows_of(result, "maintenance", "memory")[""]
@@ -24,7 +24,7 @@ def test_each_vendor_needs_a_free_host_for_maintenance():
     assert "each vendor needs a free host" in report(result, "en")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes",
     [
@@ -40,7 +40,7 @@ def test_the_same_hosts_suffice_otherwise(changes):
     assert is_plainly_met(assess_file(DESIGN, changes))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_maintenance_is_met_exactly_if_both_vendors_can_empty_a_host(seed):
     source = random.Random(seed)

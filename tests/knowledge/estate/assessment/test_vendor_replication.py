@@ -72,7 +72,7 @@ def test_a_vhd_set_is_left_behind():
     assert (result.status, row_of(result, "rto").reason) == ("not-met", "shared-disks-not-copied")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_software_is_ordered_and_nothing_of_hyper_v_replica_is_built():
     result = assess(design("15 min", "1 h"))
     assert {item.price_code: item.count for item in result.assessment.order_items}[
@@ -91,7 +91,7 @@ def test_software_is_ordered_and_nothing_of_hyper_v_replica_is_built():
     assert result.assessment.blueprint.choice("replica_broker", "DR").option == "nothing"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("wish", "is_shown"), [(STATED, True), ("", False)])
 def test_it_is_a_row_of_the_methods_only_where_it_is_stated(wish, is_shown):
     table = method_table(assess(design("", "1 h", wish=wish)).advice, "App", "New")
@@ -108,7 +108,7 @@ def test_a_tier_carries_the_interval():
     assert row_of(result, "rpo").achieved == (3600, 7200)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("wish", [STATED, "wishes: {second_copy: hyper-v-replica}"])
 def test_the_vendors_confirmation_is_a_condition_of_its_copy_alone(wish):
     result = assess(design("5 min", "1 h", wish=wish))
@@ -118,7 +118,7 @@ def test_the_vendors_confirmation_is_a_condition_of_its_copy_alone(wish):
     assert ("Confirm that the product can replicate and fail over" in report) == (wish == STATED)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["fc-san", "smb3"])
 def test_guidance_on_shares_is_called_followed_only_on_a_share(kind):
     text = TWO_SITES.replace("iscsi", kind) + "  product: other\n"
@@ -127,8 +127,7 @@ def test_guidance_on_shares_is_called_followed_only_on_a_share(kind):
     assert any("SMB 3 file share" in line for line in followed) == (kind == "smb3")
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "remedy"),
     [

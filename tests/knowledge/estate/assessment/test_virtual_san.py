@@ -87,7 +87,7 @@ def test_the_volumes_outlast_one_host_only(copies, spares, status):
     assert (result.status, "virtual-san-outlasts-one-host" in reasons) == (status, spares == 2)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("copies", "ports"), [(2, 2), (3, 4)])
 def test_every_count_of_ports_names_those_for_the_mirror(copies, ports):
     hosts = HOSTS.replace("count: 2", f"count: {copies}")
@@ -104,7 +104,7 @@ def test_every_count_of_ports_names_those_for_the_mirror(copies, ports):
     assert "mirror ports" in server
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_array_has_no_ports_for_a_mirror():
     text = f"""\
 schema: 1

@@ -119,8 +119,7 @@ def test_every_effect_and_every_judging_row_has_a_case():
     ]
 
 
-@pytest.mark.long_repeats(keep_every=5)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["finding"])
 def test_the_row_is_lowered_and_that_of_the_twin_is_met(case):
     *about, status = case["row"].split()
@@ -230,7 +229,7 @@ MEASURES = {
 }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(12))
 def test_no_requirement_is_met_by_a_recovery_that_a_finding_undermines(seed):
     advice = with_random_backups(seed)

@@ -35,7 +35,7 @@ def needs_partner(result):
     return "azure-controller" in {condition.kind for condition in conditions}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_vm_larger_than_one_host_is_not_met_until_the_plan_is_applied():
     result = assess_file("standalone-disks")
     assert statuses(result, "disk-in-pieces") == ["not-met"]
@@ -48,7 +48,7 @@ def test_each_new_host_holds_the_largest_vm():
     assert result.status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_capacity_that_was_signed_by_the_sum_stays_and_is_judged(monkeypatch):
     with monkeypatch.context() as earlier:
         earlier.setattr(site_capacity, "bytes_needed_for_whole_vms", lambda *_: (0, 0))
@@ -60,7 +60,7 @@ def test_capacity_that_was_signed_by_the_sum_stays_and_is_judged(monkeypatch):
     assert reopened(design_with_plan(result.advice)).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_host_that_is_added_after_signing_gets_room_for_whole_vms():
     lone, pair = ({"DR": NEW_HOSTS["DR"] | {"host_count": count}} for count in (1, 2))
     version = signed(assess_file("standalone-disks", lone).advice, "1", AS_OF)
@@ -101,7 +101,7 @@ def test_a_dag_beside_a_nas_gets_a_server(share, owned, servers):
     assert ordered(result, "small-server", "HQ") == servers
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_plan_for_a_dag_beside_a_nas_orders_the_server():
     result = reopened(design_with_plan(assess_file("dag-on-nas").advice))
     assert (result.status, ordered(result, "small-server", "HQ")) == ("met", 1)
@@ -113,8 +113,7 @@ def test_proposed_hosts_keep_the_majority_of_a_vendors_cluster(members, hosts):
     assert (result.status, ordered(result, "server", "Main")) == ("met", hosts)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_three_members_on_two_hosts_are_at_risk_until_the_plan_is_applied():
     result = assess_file("three-members-two-hosts", {"Main": {"host_count": 2}})
     assert statuses(result, "vendor-majority-lost") == ["at-risk"]

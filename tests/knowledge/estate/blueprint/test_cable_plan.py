@@ -64,7 +64,7 @@ def test_iscsi_has_two_ports_of_its_own_beside_the_switch() -> None:
     ]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(20))
 def test_there_are_as_many_cables_as_adapters_are_needed(seed: int) -> None:
     advice = advise(random_design(seed), AS_OF)

@@ -15,7 +15,7 @@ from knowledge.text.estate import capacity as capacity_words
 from knowledge.text.estate import failures as failure_words
 from tests.support.random_designs import asked_places, random_design, unknown_at
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 def told(advice: Advice, language: str) -> Iterator[object]:

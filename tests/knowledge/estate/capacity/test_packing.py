@@ -77,7 +77,7 @@ def restarted(estate, hosts, room, draw) -> tuple[list[list[VmToPack]], list[VmT
     return placed, waiting
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_fits_in_any_order_survives_each_loss_and_what_does_not_fit_never_does():
     """Brute force: every distribution of small estates, many orders of restart."""
     draw, met = random.Random(18), Counter()
@@ -113,8 +113,7 @@ def can_be_crowded_out(size: int, others: list[int], free: list[int]) -> bool:
     return any(can_be_crowded_out(size, rest, left) for left in (free, *placed))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_two_host_sizes_agree_with_every_distribution_and_every_order_of_restart():
     draw, met = random.Random(20), Counter()
     for _ in range(1500):
@@ -143,7 +142,7 @@ def test_two_host_sizes_agree_with_every_distribution_and_every_order_of_restart
     assert min(met[verdict] for verdict in (ANY_ORDER, PACKED, NO)) > 100
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_any_host_sizes_agree_with_every_distribution_and_every_order_of_restart():
     draw, met = random.Random(21), Counter()
     for _ in range(500):

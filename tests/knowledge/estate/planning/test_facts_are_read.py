@@ -118,10 +118,9 @@ def is_told(text, point, value):
     return is_name and value in text
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 8))]
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.release) for seed in range(1, 8))]
 )
 def test_no_fact_is_passed_over(seed):
     before = sound_advice(*BASES[seed % len(BASES)])

@@ -91,7 +91,7 @@ def test_other_machines_are_not(machines):
     assert not any("shares_load" in workload.answers for workload in design.workloads)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["erp", "web", "rds"])
 def test_until_the_answer_a_pair_is_kept_apart_without_a_takeover(name):
     design = design_of(f"{name}1", f"{name}2", **{"survive.host": "yes", "tolerated.outage": 60})
@@ -127,7 +127,7 @@ def test_an_update_finds_a_new_pair_and_keeps_an_answer():
     assert design.workloads[0].answers["shares_load"] == "no"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_first_step_asks():
     at = opened("ja", design_of("erp1", "erp2"), "machines", answers=False)
     (radio,) = (radio for radio in at.radio if "shared-load" in radio.key)

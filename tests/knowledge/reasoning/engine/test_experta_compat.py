@@ -22,7 +22,7 @@ print("ok")
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_import_leaves_no_trace() -> None:
     finished = subprocess.run(
         [sys.executable, "-c", CHECK], cwd=ROOT, capture_output=True, check=False, encoding="utf-8"

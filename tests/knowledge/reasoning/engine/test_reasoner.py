@@ -24,7 +24,6 @@ from knowledge.rules import (
     subject,
     unlike,
 )
-from tests.support.long_proofs import groups
 from tests.support.paths import ROOT
 from tests.support.random_rules import (
     GUIDANCE,
@@ -43,7 +42,6 @@ if HAS_CLIPS:
     from benchmarks.engine import differing, facts_of
 
 needs_clips = pytest.mark.skipif(not HAS_CLIPS, reason="clipspy has no wheel for this Python")
-pytestmark = pytest.mark.promise
 
 
 def counted(strategy: str, bases: int | str, hash_seed: int) -> int:
@@ -71,21 +69,18 @@ def test_plain_experta_does_not_agree() -> None:
     assert counted("depth", 100, 0) > 0
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("hash_seed", [0, 1, 2, 3])
 def test_rule_whose_not_has_become_false_does_not_fire(hash_seed: int) -> None:
     assert counted("exact", "stale", hash_seed) == 0
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_plain_experta_fires_it() -> None:
     assert sum(counted("depth", "stale", hash_seed) for hash_seed in range(4)) > 0
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @needs_clips
 def test_clips_concludes_the_same_from_the_rules_of_the_advisor() -> None:
     facts = facts_of(sorted((ROOT / "examples").glob("*.yaml")))
@@ -109,8 +104,7 @@ def test_clips_concludes_the_same_from_the_rules_of_the_advisor() -> None:
     assert found == dict.fromkeys(found, 0)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 @needs_clips
 def test_clips_and_direct_evaluation_conclude_the_same_from_random_rules() -> None:
     wrong = []
@@ -140,9 +134,8 @@ def test_what_is_remembered_of_a_value_is_forgotten_with_the_runs(
     assert [derivation.held for derivation in reasoner.run({"a": "no"})] == ["sure", "maybe"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
-@pytest.mark.parametrize("group", groups(4))
+@pytest.mark.slow
+@pytest.mark.parametrize("group", range(4))
 def test_sure_is_sure_and_what_is_not_maybe_is_never(group: int, full: bool) -> None:
     bases = 400 if full else 100
     firm = open_ones = 0

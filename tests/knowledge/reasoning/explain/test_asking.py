@@ -22,6 +22,7 @@ from knowledge.text.questions import (
 )
 from tests.support.each import each
 from tests.support.knowledge.scenario_files import advice_for, scenarios
+from tests.support.long_proofs import thinned
 from tools.verify_rules.field_values import CALCULATED
 
 
@@ -31,7 +32,7 @@ def nearest(entity: str, question: str) -> set[str]:
     return {one.name for one in found if one.distance == found[0].distance}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entity", "question", "topics"),
     [
@@ -79,9 +80,8 @@ def test_what_is_far_is_found_through_the_stages_between() -> None:
     assert "disk_format" not in distances
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("language", LANGUAGES)
+@pytest.mark.slow
+@pytest.mark.parametrize("language", thinned(LANGUAGES, 2))
 @each("asked", all_questions(), ids=lambda one: f"{one.entity}-{one.id}")
 def test_no_question_lacks_a_reason(asked: Question, language: str) -> None:
     said = why_question_is_asked(asked.entity, asked.id, language)
@@ -92,7 +92,7 @@ def test_no_question_lacks_a_reason(asked: Question, language: str) -> None:
     assert said.endswith({"en": ".", "ja": "。"}[language])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_rule_that_reads_an_answer_gives_it_another_reason() -> None:
     question = by_id("site")["backup_over_management"]
     assert not any(one.name in DECISIONS for one in effects_of_question(question))
@@ -107,8 +107,7 @@ def test_a_rule_that_reads_an_answer_gives_it_another_reason() -> None:
     assert ("decision", "disk_format", 1) in {(one.kind, one.name, one.distance) for one in found}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_no_reason_is_missing_that_some_advice_rests_on(full: bool) -> None:
     """Whatever the advice rests on an answer must be among what the question is asked for."""
     known: dict[tuple[str, str], set[str]] = {}
@@ -192,8 +191,7 @@ def test_it_is_said_in_japanese_too(given: Mapping[str, Value], question: str, w
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_every_question_is_asked_or_has_a_reason_not_to_be() -> None:
     for design in (scenario.design for scenario in scenarios()):
         for one in design.workloads:

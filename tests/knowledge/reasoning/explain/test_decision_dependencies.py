@@ -66,8 +66,7 @@ def test_defaults_bear_on_decisions_that_are_settled_too() -> None:
     assert "pair" in dependencies.topics_affected_by(assumed)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("unknown", [False, True])
 def test_what_is_listed_grows_with_the_estate_and_not_with_its_square(unknown: bool) -> None:
     def listed(count: int) -> int:

@@ -53,7 +53,7 @@ def absent_in(reads: Iterable[Read]) -> list[Nothing]:
     return list(dict.fromkeys(found))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_chain_ends_in_answers_tables_or_what_nothing_says(name: str) -> None:
     for one in facts_behind(name):
@@ -65,7 +65,7 @@ def test_every_chain_ends_in_answers_tables_or_what_nothing_says(name: str) -> N
             assert not isinstance(one.links[0], More)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_what_is_absent_is_absent_because_of_the_facts_told(name: str) -> None:
     """Every rule that would have drawn the conclusion asks for another value of one of them."""
@@ -149,7 +149,7 @@ def test_each_criterion_is_named_where_it_decides() -> None:
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_every_option_not_chosen_says_what_it_lost_by(name: str) -> None:
     advice = advice_on(name)
@@ -182,7 +182,7 @@ def test_every_option_not_chosen_says_what_it_lost_by(name: str) -> None:
 LAYERS = ("guest_layer", "host_layer")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_many_workloads_are_told_by_kinds() -> None:
     """What a site rests on grows with the kinds of reasons, not with the workloads."""
     one = "site: S, product: print-server, instances: {n}"
@@ -197,7 +197,7 @@ def test_many_workloads_are_told_by_kinds() -> None:
     assert {len(one.names) for one in more} == {39}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["reference-design-2022", *SOME_SCENARIOS[:5], "random 3"])
 def test_the_order_of_the_design_changes_no_chain(name: str) -> None:
     design = _design(name)

@@ -126,8 +126,7 @@ def outcomes(weights: Weights) -> Iterator[Weights]:
             yield Weights(weights.firm_levels + levels, (), weights.firm_merits + merits, 0)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @settings(max_examples=300, deadline=None)
 @given(RACES, st.sets(st.sampled_from("abcd"), max_size=1))
 def test_what_is_firm_stays_however_the_open_turns_out(
@@ -151,7 +150,7 @@ def test_what_is_firm_stays_however_the_open_turns_out(
                 assert VERDICTS[found] == one.verdict
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @given(RACES)
 def test_exactly_one_is_recommended_at_most(weights: Mapping[str, Weights]) -> None:
     recommended = [

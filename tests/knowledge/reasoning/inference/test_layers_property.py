@@ -49,7 +49,7 @@ def _advice(release: str, shared: str, storage: str, names: tuple[str, ...], rul
     return advise(design, "2026-11-22")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("release", thinned(RELEASES, 2))
 @pytest.mark.parametrize("names", MIXTURES, ids="+".join)
 def test_layers_agree_with_the_platform_of_the_same_design(
@@ -67,7 +67,7 @@ def test_layers_agree_with_the_platform_of_the_same_design(
             assert clustered or not layers.endswith("restart-and-live-migration")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize("names", MIXTURES, ids="+".join)
 def test_no_workload_is_left_without_protection_where_a_host_cluster_can_stand(
@@ -83,7 +83,7 @@ def test_no_workload_is_left_without_protection_where_a_host_cluster_can_stand(
             assert layers != "nothing+nothing"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("release", RELEASES)
 @pytest.mark.parametrize("names", MIXTURES, ids="+".join)
 def test_without_shared_storage_the_failure_is_left_to_guests_or_a_copy(
@@ -103,7 +103,7 @@ def test_without_shared_storage_the_failure_is_left_to_guests_or_a_copy(
                 assert layers not in ("", "nothing+nothing") or copy not in ("", "nothing"), name
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @each("seed", range(RANDOM_DESIGNS))
 def test_random_designs_never_recommend_what_the_house_rule_discourages(seed: int) -> None:
     """Over the whole question bank, names and links and wishes included."""

@@ -17,6 +17,7 @@ from knowledge.reasoning.advisor import advise
 from knowledge.search.methods.by_exception import design_overridden_to_option
 from knowledge.search.proposals.taking import adopted
 from knowledge.search.proposals.variants import recommended
+from tests.support.long_proofs import thinned
 
 AS_OF = "2026-12-25"
 REFUSED = "override-against-deployment"
@@ -62,7 +63,7 @@ def test_the_deployment_is_built_and_the_design_is_not_met(deployment, override,
     assert assessment_of(advice).status == "not-met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_open_deployment_follows_the_override():
     answers = {"survive.site": "yes", "second_copy.site": "B"}
     database = system("sql-server", None, "second_copy", "application", **answers)
@@ -71,7 +72,7 @@ def test_an_open_deployment_follows_the_override():
     assert not refused(advice)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("database", "option", "expected"),
     [
@@ -96,10 +97,9 @@ def test_an_offered_override_takes_a_stated_or_adopted_deployment_back(database,
     assert [finding.id for finding in after.findings if finding.override] == ["overridden"]
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    "product", [key for key in products_by_id() if products_by_id()[key].deployments]
+    "product", thinned([key for key in products_by_id() if products_by_id()[key].deployments], 4)
 )
 def test_no_deployment_is_mixed_with_any_override(product):
     """What each deployment builds without an override is the measure."""

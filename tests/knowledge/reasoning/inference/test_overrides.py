@@ -136,7 +136,7 @@ def test_what_was_signed_is_the_ground_where_nobody_noted_one() -> None:
     assert "override-ground-changed" in told(advise(changed_since, AS_OF))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_ground_noted_by_hand_may_hold_any_words() -> None:
     advice = advise(taken(FCI, "Main", "csv_file_system", "refs", verdict="<b>poor"), AS_OF)
     assert "its result was “&lt;b&gt;poor”" in in_one(advice, "en")
@@ -167,8 +167,7 @@ def test_the_drawing_follows_it() -> None:
     assert (before, after) == (2, 1)  # that of the guest cluster stays
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_report_says_who_took_it_and_what_speaks_against_it() -> None:
     """The summary names it, and the table of findings has the whole reason."""
     told = report(advise(taken(FCI, "PRINT", "guest_layer", "guest-cluster"), AS_OF), "en")
@@ -179,7 +178,7 @@ def test_the_report_says_who_took_it_and_what_speaks_against_it() -> None:
     assert "the print spooler can no longer be a clustered resource" in rest
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "decision", "option"),
     [("Okayama", "host_storage", "s2d"), ("PRINT", "host_layer", "nothing")],

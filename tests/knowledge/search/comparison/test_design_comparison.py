@@ -69,7 +69,7 @@ def differing(found: Comparison, kind: str) -> set[tuple[str, ...]]:
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_what_is_said_to_be_unchanged_is_the_same_in_both_and_the_other_way_round(
     seed: int,

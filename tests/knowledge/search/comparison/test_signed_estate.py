@@ -54,7 +54,7 @@ def test_grown_machine_and_its_verdict_are_reported():
         assert "do not differ" not in text
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_older_signature_says_what_it_did_not_record():
     (site,) = RELEASED.sites
     same = replace(RELEASED, sites=(replace(site, answers={**site.answers, "host_cores": 8}),))
@@ -102,8 +102,7 @@ def test_fewer_hosts_need_fewer_switch_ports():
     assert (fewer["server"], fewer["switch-port"]) == (2, 8)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_largest_inventory_with_ten_signatures_is_readable():
     system = "Microsoft Windows Server 2022 (64-bit)"
     machines = (Machine(f"server-{n}", 2, 8, 100, 50, system=system) for n in range(20_000))
@@ -112,7 +111,7 @@ def test_largest_inventory_with_ten_signatures_is_readable():
     assert len(parse(write(replace(design, signed=design.signed * 10))).design.signed) == 10
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_different_assessments_are_reported(seed):
     design = random_design(seed, workloads=2)
@@ -125,7 +124,7 @@ def test_different_assessments_are_reported(seed):
     assert not compare_advices(before, before)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exception_on_changed_ground_asks_for_new_approval():
     text = """schema: 1
 sites:

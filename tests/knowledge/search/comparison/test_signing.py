@@ -18,6 +18,7 @@ from knowledge.search.comparison.signing import (
 from knowledge.search.proposals.variants import recommended, taken
 from knowledge.text.search.since_signed import change_tables_by_cause
 from tests.support.example_advice import changed, designed
+from tests.support.long_proofs import thinned
 from tests.support.random_designs import random_design
 
 SIGNED, LATER = "2026-12-01", "2032-01-01"
@@ -34,7 +35,7 @@ def opened(design: Design, date: str = SIGNED) -> ChangesSinceSigning:
     return found
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_version_is_kept_whole_in_the_file() -> None:
     design = sign(REFERENCE)
     assert replace(design, signed=()) == REFERENCE
@@ -44,15 +45,14 @@ def test_a_version_is_kept_whole_in_the_file() -> None:
     assert dict(version.advised)["host_storage/site:Okayama"] == "fc-san suitable"
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(4), 3))
 def test_opened_on_the_same_day_nothing_is_different(seed: int) -> None:
     # Only an approval records that we proposed the hosts that replace running ones.
     assert not opened(approved(recommended(random_design(seed), SIGNED), "Version 1.0", SIGNED))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_was_proposed_is_signed_and_stays_open_in_the_design() -> None:
     """Who signs takes the number of hosts that is proposed; nothing is different by that."""
     design = changed(REFERENCE, site="Okayama", answers={"host_count": PROPOSE})
@@ -62,7 +62,7 @@ def test_what_was_proposed_is_signed_and_stays_open_in_the_design() -> None:
     assert not opened(after).answers
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_another_answer_is_no_matter_of_time_or_knowledge() -> None:
     storage = {"shared_storage.fc-san": "no", "shared_storage.iscsi": "yes"}
     found = opened(changed(sign(REFERENCE), site="Okayama", answers=storage))
@@ -71,7 +71,7 @@ def test_another_answer_is_no_matter_of_time_or_knowledge() -> None:
     assert not found.knowledge
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_support_that_ended_is_a_matter_of_the_calendar_although_a_date_is_pinned() -> None:
     """Mainstream support of Windows Server 2022 ends in October 2026, extended in October 2031."""
     assert REFERENCE.answers["as_of"]
@@ -82,7 +82,7 @@ def test_support_that_ended_is_a_matter_of_the_calendar_although_a_date_is_pinne
     assert not found.knowledge
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_what_is_judged_otherwise_today_comes_with_its_records() -> None:
     """A version of which something else was said then, as if the knowledge had grown since."""
     design = sign(REFERENCE)
@@ -101,7 +101,7 @@ def test_a_design_that_nobody_signed_is_compared_with_nothing() -> None:
     assert changes_since_signing(recommended(REFERENCE, SIGNED), LATER) is None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_with_what_was_found_before_the_same_comes_out() -> None:
     design = sign(REFERENCE)
     first = opened(design, LATER)
@@ -110,7 +110,7 @@ def test_with_what_was_found_before_the_same_comes_out() -> None:
     assert changes_since_signing(advice, LATER, first) == changes_since_signing(advice, LATER)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_version_signed_with_questions_of_another_time_can_still_be_compared() -> None:
     """An answer that nobody asks for any more is left out; all else counts."""
     design = sign(REFERENCE)
@@ -121,8 +121,7 @@ def test_a_version_signed_with_questions_of_another_time_can_still_be_compared()
     assert not found
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_signed_choice_with_an_open_verdict_is_not_called_the_closest_option() -> None:
     design = sign(REFERENCE)
     (version,) = design.signed

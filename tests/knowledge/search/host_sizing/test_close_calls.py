@@ -41,7 +41,7 @@ def test_three_of_the_smallest_hosts_get_no_fourth():
     assert cluster.hosts == 3
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_a_fourth_host_is_left_out_only_if_it_costs_more(seed):
     source = random.Random(seed)

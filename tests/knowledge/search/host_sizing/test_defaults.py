@@ -30,7 +30,7 @@ def ordered(result, kind, site=None):
     return [(item.of, item.count) for item in items if item.kind == kind]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "memory", "processors", "edition"),
     [
@@ -76,7 +76,7 @@ def test_small_hosts_of_a_divided_site_get_none():
     assert {of for of, _ in ordered(proposed(design), "host-port")} == {"10g"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("instances", "hosts"), [(2, 2), (13, 3)])
 def test_a_branch_is_sized_by_its_own_machines(instances, hosts):
     # this RTO asks for a cluster
@@ -86,7 +86,7 @@ def test_a_branch_is_sized_by_its_own_machines(instances, hosts):
     assert (branch.hosts, result.status) == (hosts, "met")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "hosts"),
     [
@@ -101,7 +101,7 @@ def test_only_a_real_constraint_on_the_witness_takes_a_third_host(answers, hosts
     assert cluster.hosts == hosts
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", thinned(range(8), 2))
 def test_an_unrelated_small_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
@@ -132,9 +132,8 @@ def proposals(*parts):
     return recommended(Design(sites=sites, workloads=workloads), AS_OF).design.proposed
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", thinned(range(6), 2))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 4))
 def test_an_unrelated_large_site_changes_no_other_proposal(seed):
     source = random.Random(seed)
     first, second = site_of("A", source), site_of("B", source)
@@ -149,7 +148,7 @@ def test_the_recovery_site_of_another_site_moves_no_witness():
     assert recommended(both, AS_OF).design.proposed["site:A"]["witness.share"] == "device"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("copy", "kinds"),
     [("hyper-v-replica", ["iscsi", "s2d"]), ("array-replication", ["iscsi", "iscsi"])],
@@ -169,7 +168,7 @@ def test_sites_share_their_storage_only_for_copies_of_volumes(copy, kinds):
     assert [cluster.storage.kind for cluster in clusters(proposed(design))] == kinds
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "count", "hosts"), [({}, 18, 1), ({"role": "dr"}, 18, 1), ({}, 54, 2)]
 )
@@ -245,7 +244,7 @@ def test_the_changes_of_a_site_size_the_checkpoint(site, needed):
     assert dict(disk_row(result, "A-1").values)["with_reserve"] == needed
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(16))
 def test_proposed_hosts_keep_a_reserve(seed):
     source = random.Random(seed)
@@ -277,8 +276,7 @@ def test_no_growth_and_stated_hosts_are_taken_at_their_word(site, hosts, terabyt
     assert ("kept in reserve" in "".join(sizing_table(result.assessment, "en"))) == (not site)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("memory", "marked"), [(8, True), (12, False)])
 def test_typical_sizes_are_marked_in_the_documents(memory, marked):
     # the starting values of an application server, kept when it became Exchange

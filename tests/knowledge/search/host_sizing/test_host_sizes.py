@@ -26,12 +26,13 @@ from tests.support.designs.open_estates import (
     machines,
     proposed,
 )
+from tests.support.long_proofs import thinned
 from tests.support.outputs.rationale import rows
 
 MODELS = "- {name: 'R: 1', sockets: 2, cores_per_socket: [10, 20, 40], memory_gb: [200, 400, 900]}"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "hosts"),
     [
@@ -91,7 +92,7 @@ def test_headroom_is_counted_without_the_spare_hosts(spare, status, headroom):
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("count", "processors", "memory", "resource"),
     [(4, 30, 300, "memory"), (40, 3, 30, "processors"), (4, 40, 300, "processors")],
@@ -140,9 +141,10 @@ def random_machines(source, count):
     return [tuple(map(source.choice, sizes)) for _ in range(count)]
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("count", [2, 3, 7, 20, 45, 90, 170, 333, 600, 1100, 2300, 5000])
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "count", thinned([2, 3, 7, 20, 45, 90, 170, 333, 600, 1100, 2300, 5000], 2)
+)
 def test_the_proposal_passes_and_one_host_fewer_does_not(count):
     source = random.Random(count)
     storage, spare = source.choice((SAN, S2D)), source.choice((1, 2))
@@ -163,7 +165,7 @@ def test_the_proposal_passes_and_one_host_fewer_does_not(count):
     assert judged(fixed, fewer).status in ("not-met", "at-risk")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_nothing_lighter_in_the_catalogue_passes(seed):
     source = random.Random(seed)
@@ -182,7 +184,7 @@ def test_nothing_lighter_in_the_catalogue_passes(seed):
     assert best == (chosen.hosts, chosen.host.cores, chosen.host.installed_memory_gb)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("count", "vcpu", "gb", "tib", "most_hosts", "most_cores"),
     [

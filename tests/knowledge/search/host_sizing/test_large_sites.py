@@ -31,7 +31,7 @@ def places(result, name):
     return Counter(vm.cluster for vm in members if vm.cluster.startswith("A"))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("site", [{}, {"host_count": 18, "clusters.max_hosts": 16}])
 def test_test_systems_form_the_boundary_and_controllers_are_spread(site):
     design = estate(ISCSI | site, KINDS, AD=machines(4, 4, 16, 100), Live=WIDE, Test=WIDE)
@@ -44,7 +44,7 @@ def test_test_systems_form_the_boundary_and_controllers_are_spread(site):
     assert again.assessment.rows == result.assessment.rows
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_rationale_names_the_test_cluster_and_the_ports():
     result = proposed(estate(ISCSI, KINDS, AD=machines(4, 4, 16, 100), Live=WIDE, Test=WIDE))
     english, japanese = report(result, "en"), report(result, "ja")
@@ -59,7 +59,7 @@ def test_test_systems_never_add_a_cluster(live, tests, count):
     assert [cluster.purpose for cluster in clusters(result)] == ["general"] * count
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(6))
 def test_controllers_are_spread_evenly_and_fare_no_worse_for_it(seed):
     source = random.Random(seed)
@@ -95,7 +95,7 @@ def test_the_ports_of_an_array_grow_with_its_hosts(hosts, array_ports):
     assert ports == 2 * hosts + array_ports
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("storage", "hosts", "words"),
     [(S2D, 16, "at its supported limit"), (SAN, 16, "limit that we plan with"), (S2D, 15, "")],

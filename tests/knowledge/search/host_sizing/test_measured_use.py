@@ -67,7 +67,7 @@ def cores_after_a_failure(advice):
     return (cluster.hosts - 1) * cluster.host.cores
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "needed"), [("busy.csv", 80), ("busy-processors.csv", 96)])
 def test_a_high_load_raises_the_size_unasked(name, needed):
     advice = recommended(listed(name), DATE)
@@ -83,7 +83,7 @@ def test_stated_hosts_below_the_load_are_at_risk_and_the_cure_suffices():
     assert 82 <= cores <= 96  # 80 for the machines and 2 for the host
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_low_load_lowers_the_size_only_by_choice():
     advice = recommended(with_site(listed("idle.csv")), DATE)
     allocated, measured = sizings(advice)
@@ -94,7 +94,7 @@ def test_a_low_load_lowers_the_size_only_by_choice():
     assert "| Physical cores | 48 | 32 |" in in_one(chosen, "en")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rows", "head", "site", "per_core"),
     [
@@ -123,7 +123,7 @@ def test_exchange_keeps_its_own_limit_whatever_the_load(percent, cores, status):
     assert row_of(design, Measure.PROCESSORS).status is status
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_used_space_sizes_the_volumes_by_choice_and_names_its_risk():
     design = written(["2,8,1000,100,,", "2,8,100,90,,", "2,8,200,,,"], "stop_action: shut-down")
     before = recommended(design, DATE)
@@ -155,7 +155,7 @@ def test_only_machines_on_vsphere_are_converted():
     assert not sizings(advice)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_proposed_hosts_carry_any_load_at_both_sites(seed):
     source = random.Random(seed)

@@ -39,7 +39,7 @@ def reasons(assessment):
     return {row.reason for row in assessment.rows if row.status != "met"}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "answers", "expected"),
     [
@@ -70,7 +70,7 @@ def test_above_16_hosts_a_cluster_is_split(site, hosts):
     assert ([item.hosts for item in clusters(result)], result.status) == (hosts, "met")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_cluster_holds_8000_machines():
     design = estate(SAN, APP=machines(8001, 1, 1))
     result = proposed(design)
@@ -78,7 +78,7 @@ def test_a_cluster_holds_8000_machines():
     assert "too-many-machines" in reasons(judged(design, {"host_count": 16}))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_twenty_hosts_with_s2d_are_two_clusters_of_one_site():
     result = assess(estate({"host_count": 20}, APP=machines(40, 2, 8, 50)), AS_OF, variant=2)
     built = [(item.site, item.hosts, item.storage.kind) for item in clusters(result)]
@@ -95,7 +95,7 @@ def test_sql_server_is_kept_apart_where_that_saves_licences(count, edition, apar
     assert placed(result)["A-SQL"] == apart
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "reason"),
     [
@@ -121,7 +121,7 @@ def test_a_faulty_plan_is_refused(plan):
     assert problem.code == "cluster-plan"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_workload_fails_with_its_worst_part_and_is_cured_there():
     site = SAN | {"clusters.plan": "general: 3, 100 GB; DMZ: 2, 20 GB"}
     design = estate(site, APP=SOURCES["Prod"] + SOURCES["DMZ"])
@@ -148,7 +148,7 @@ def test_replicas_stay_apart_and_need_room_on_each_target(replicated):
     assert ("APP", "site-loss", "not-met") in {(r.workload, r.event, r.status) for r in short.rows}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_drawings_and_cables_follow(replicated):
     advice = replicated.advice
     drawn = cached_diagram_of_advice(advice, "en").topology
@@ -170,7 +170,7 @@ def test_drawings_and_cables_follow(replicated):
         assert f"B / {name}" in text
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_report_has_a_row_for_each_cluster(replicated, language):
     rows = report(replicated, language, appendices=True).splitlines()

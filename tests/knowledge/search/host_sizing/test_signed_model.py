@@ -19,6 +19,7 @@ from tests.support.designs.open_estates import (
     with_recovery_site,
 )
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 from tests.support.screens.screen_driver import design_of, opened, take
 
 # 232 or 954 GB for machines
@@ -42,7 +43,7 @@ def hosts(design):
     return [(c.hosts, c.host.installed_memory_gb) for c in clusters(proposed(design))]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_more_machines_get_more_of_the_signed_hosts_and_an_offer():
     design = after_signing(GROWN)
     assert hosts(design) == [(5, 256)]  # 11 machines on a host, and a spare
@@ -52,7 +53,7 @@ def test_more_machines_get_more_of_the_signed_hosts_and_an_offer():
     assert cheaper_hosts_if_unsigned(proposed(taken).advice) is None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sizes", "answers", "installed"),
     [
@@ -70,7 +71,7 @@ def test_the_model_stays_only_while_it_can_carry_the_load(sizes, answers, instal
     assert cheaper_hosts_if_unsigned(result.advice) is None
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "expected"), [(6, (2, 64)), (10, (1, 192))])
 def test_the_model_is_not_kept_at_the_price_of_a_cluster(count, expected):
     # the signed host of 64 GB holds four machines, and three hosts would be a cluster
@@ -87,7 +88,7 @@ def test_a_renamed_site_keeps_its_model():
     ]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", ["propose", "compare"])
 def test_commands_name_the_answers_that_take_the_offer(verb, tmp_path, capsys):
     path = tmp_path / "design.yaml"
@@ -96,8 +97,7 @@ def test_commands_name_the_answers_that_take_the_offer(verb, tmp_path, capsys):
     assert "A: `host_memory` = 954" in capsys.readouterr().out
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("screen", ["overview", "variants"])
 def test_a_click_takes_the_offer(screen):
     at = opened("en", after_signing(GROWN), screen)
@@ -112,9 +112,8 @@ def random_design(source, sizes):
     return estate(source.choice(({}, SAN, S2D)), APP=sizes, WEB=machines(4, 2, 8, 50, "DMZ"))
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(5), 3))
 def test_signing_changes_nothing_and_growth_keeps_every_model(seed):
     source = random.Random(seed)
     size = (source.randint(1, 8), source.randint(4, 48), source.randint(50, 900))

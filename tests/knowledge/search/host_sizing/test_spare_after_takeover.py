@@ -19,7 +19,7 @@ def site_row(result, measure):
     return row
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("answers", [SPARE, {"spare_hosts": 1}, {"spare_hosts": 2}])
 def test_the_proposal_is_a_cluster_that_holds_the_load_without_its_spares(answers):
     result = proposed(with_recovery_site(answers, FILES))
@@ -41,7 +41,7 @@ def test_stated_hosts_are_judged_without_the_spare(answers, memory, status, offe
     assert (result.status, row.lost_sites) == (status, ("A",))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_report_names_the_case():
     site = SAN | SPARE | {"host_count": 2, "host_memory": 52}
     advice = proposed(with_recovery_site(site, FILES)).advice
@@ -65,7 +65,7 @@ def test_a_spare_host_needs_quorum(hosts, is_met):
     assert (proposed(with_recovery_site(site, FILES)).status == "met") == is_met
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
 def test_any_proposal_keeps_its_spares(seed):
     source = random.Random(seed)
@@ -82,7 +82,7 @@ def test_any_proposal_keeps_its_spares(seed):
         assert (row.status, row.further_hosts_down) == ("met", spare)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sizes", "shortages"),
     [

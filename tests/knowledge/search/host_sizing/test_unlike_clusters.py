@@ -80,8 +80,7 @@ def test_cables_and_drawings(result):
     assert all(name in small.words() for name in ("HV-06", "HV-07"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_parameter_sheet_and_build_plan(result):
     rows = [
         row for rows in cells_of(parameter_sheet_xlsx(result.advice, "en")).values() for row in rows
@@ -115,7 +114,7 @@ def test_a_risk_names_its_cluster(result, finding, whom):
     assert concerned(result.advice, finding) == whom
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_risk_has_the_figures_of_its_cluster(result, language):
     (note,) = (it for it in result.advice.findings if it.id == "s2d-pool-survives-one-host")
@@ -141,7 +140,7 @@ def test_only_the_cluster_of_two_is_refused_without_a_witness():
     assert concerned(refused.advice, "many-nodes-without-witness") == ["A-1"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_it_is_saved_exported_and_worked_out_again(result):
     again = proposed(parse(write(taken(result.advice.design))).design)
     assert [it.host for it in clusters(again)] == [it.host for it in clusters(result)]

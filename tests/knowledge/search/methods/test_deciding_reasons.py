@@ -32,7 +32,7 @@ def test_a_replica_is_insufficient_only_against_a_limit(limit, verdict):
     assert row.verdict == verdict
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("other", "possible"), [(ONE_HOST, False), ("host_release: 2025", True)])
 def test_array_replication_to_a_single_host_lacks_the_second_array(other, possible):
     row = table(estate(CONTROLLER, other=other)).method_row(SITE, "array-replication")
@@ -40,13 +40,13 @@ def test_array_replication_to_a_single_host_lacks_the_second_array(other, possib
     assert ("arrays of the same kind at both sites" in reason(row)) is not possible
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_replica_of_old_controllers_is_refused_for_the_unplanned_failover():
     advice = estate(f"{CONTROLLER}, guest_system: 2008R2, instances: 2", other=ONE_HOST)
     assert "unplanned failover" in reason(table(advice).method_row(SITE, "hyper-v-replica"))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_house_rule_comes_before_what_becomes_of_the_copy():
     workload = "product: sql-server, sql_edition: standard, disaster: {outage: 4 h, loss: 30 min}"
     row = table(estate(workload, other=ONE_HOST)).method_row(HOST, "guest-cluster")
@@ -54,7 +54,7 @@ def test_the_house_rule_comes_before_what_becomes_of_the_copy():
     assert reason(row).startswith("It puts a guest cluster on a host cluster.")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_hosts_without_shared_storage_are_told_every_kind_that_their_release_has():
     storage = "{fc-san: no, iscsi: no, shared-sas: no, smb3: no}"
     methods = table(

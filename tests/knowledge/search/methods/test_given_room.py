@@ -60,8 +60,7 @@ def compared(advice):
     return {(row.event, row.id): (method_rating(row), row.outage_and_loss_seconds) for row in rows}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("shortage", SHORTAGES, ids=str)
 def test_a_shortage_changes_no_verdict_and_no_figure_of_a_method(shortage):
     short = advice_with(**shortage)
@@ -93,8 +92,7 @@ def test_neither_the_chosen_method_nor_the_dialog_looks_met():
     assert preview_change(advice, after).standing.values[-1].value is DisplayStatus.NOT_MET
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_command_says_once_that_room_is_supposed():
     advice = advice_with(main=64)
     text = methods_markdown(advice, [("DB",)], "en")
@@ -103,8 +101,7 @@ def test_the_command_says_once_that_room_is_supposed():
     assert json.loads(methods_json(advice, [("DB",)], "en"))["workloads"][0]["supposes_room"]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_health_check_compares_its_methods_and_has_one_answer_to_each_shortage():
     advice = advice_on_faulty(HEALTH_CHECK)
     text = report(advice, "en")

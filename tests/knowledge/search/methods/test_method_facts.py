@@ -14,7 +14,7 @@ def table(workload, loss="15 min"):
     return method_table(proposed(sized_design({"B": {}, "APP": answers})).advice, "APP", "New")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["ad-domain-controller", "dns-server", "web-server", "other"])
 def test_a_replica_takes_an_operators_time_whoever_answers_first(product):
     methods = table({"product": product, "instances": 2})
@@ -25,7 +25,7 @@ def test_a_replica_takes_an_operators_time_whoever_answers_first(product):
         )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("loss", ["0", "15 min"])
 @pytest.mark.parametrize("stateful", ["yes", "no"])
 def test_only_a_server_with_data_can_lose_too_much(stateful, loss):
@@ -34,7 +34,7 @@ def test_only_a_server_with_data_can_lose_too_much(stateful, loss):
     assert bool(faulted) == (stateful == "yes"), faulted
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "deployment"), [("2008R2", "mirroring"), ("2012", "ag")])
 def test_sql_server_copies_itself_by_what_its_release_has(release, deployment):
     workload = {"product": "sql-server", "product_release": release, "guest_system": "2012R2"}

@@ -29,7 +29,7 @@ from tests.support.knowledge.method_tables import HOST, SITE, table, use, verdic
 from tests.support.outputs.design_chapters import cited
 from tests.support.outputs.rationale import chapter
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 NO_STORAGE = "shared_storage: {fc-san: no, iscsi: no, shared-sas: no, smb3: no, s2d: no}"
@@ -154,7 +154,7 @@ REFUSED = {
 }
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @each("case", REFUSED)
 def test_the_button_of_a_refusal_leads_to_the_method(case):
     site, event, method = REFUSED[case]
@@ -189,7 +189,6 @@ def test_a_limit_is_offered_only_if_the_method_would_then_do():
     ) == (360, None)
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("site", "workload", "expected", "absent"),
     [
@@ -212,7 +211,7 @@ def test_checkpoints_of_a_guest_cluster_are_replaced_by_a_backup_in_the_guests()
     assert "inside the guests" in refusal.because
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_both_views_on_combining_clusters_stand_whatever_the_house_rule():
     methods = table(on_a_san("product: sql-server"))
     row = methods.method_row(HOST, "guest-cluster")
@@ -307,19 +306,19 @@ def check_other_event(seed):
 
 
 # 23: the preferred copy of Oracle brings another deployment; 28: Azure is discouraged for DHCP
-@pytest.mark.long_sweep
+@pytest.mark.release
 @each("seed", [*range(4), 23, 28])
 def test_preferences_leave_the_recommendation(seed):
     check_preferences(seed)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @each("seed", range(4))
 def test_rows_keep_the_other_event(seed):
     check_other_event(seed)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @each("seed", range(4, 40))
 def test_both_properties_hold_for_many_designs(seed):
     check_preferences(seed)

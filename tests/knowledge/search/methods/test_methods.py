@@ -89,7 +89,7 @@ def test_services_are_promised_a_restart_only_where_the_design_watches_them():
     assert response_to_failure_inside_guest(methods.method_row(HOST, "host-cluster")) == "restart"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exchange_gets_a_dag_but_no_replica_without_any_second_site():
     methods = table(on_a_san("product: exchange"))
     assert verdicts(methods, HOST)["application"] == "suitable"
@@ -168,8 +168,7 @@ def listed_servers(count, system="2025"):
     )
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("event", [HOST, SITE])
 def test_of_many_servers_one_is_tried_and_the_row_is_that_of_all(event, monkeypatch):
     advice = on_a_san(listed_servers(6), site=", host_cores: 16, host_edition: standard")
@@ -203,8 +202,7 @@ def test_a_new_site_is_not_refused_for_the_limits_of_a_single_host():
     assert table(advice).method_row(SITE, "hyper-v-replica").verdict == "suitable"
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("answers", ("", ", deployment: clustered", ", deployment: multi-master"))
 def test_a_file_server_has_one_row_for_dfs_replication(answers):
     methods = table(on_a_san(f"product: file-server{answers}"))
@@ -217,8 +215,7 @@ def test_a_file_server_has_one_row_for_dfs_replication(answers):
         assert [(row.verdict, row.adds.witness) for row in rows] == [("suitable", False)]
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_guest_cluster_on_2008_r2_with_fibre_channel_is_told_that_it_takes_iscsi():
     advice = advice_on(
         "sites: [{name: Main, host_release: 2008R2, host_count: 3, shared_storage: {fc-san: yes}}]"
@@ -242,7 +239,7 @@ def test_a_guest_cluster_is_not_refused_for_a_storage_that_nobody_named():
     assert "VHD" not in method_row_texts(row, "en").reason
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_exchange_with_hyper_v_replica_is_pointed_to_a_dag_before_azure():
     advice = advice_on(
         "sites:\n- {name: Main, host_release: 2022, host_count: 3, shared_storage: {fc-san: yes}}\n"
@@ -266,7 +263,7 @@ def test_a_site_in_operation_gets_no_deployment_because_another_site_is_open():
     assert grouped == {"Planned", "Asked"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_copy_takes_along_what_the_workload_needs_and_nothing_else():
     advice = advice_on(
         "sites: [{name: Main, host_release: 2025}]\nworkloads:\n"
@@ -335,15 +332,14 @@ def check_product(product, release):
                 assert_row_comes_true(methods, method)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("release", thinned(RELEASES, 3))
 @each("product", ("sql-server", "exchange", "web-server"))
 def test_every_row_agrees_with_the_records_and_comes_true_for_the_main_products(release, product):
     check_product(product, release)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("release", RELEASES)
 @each("product", PRODUCTS)
 def test_every_row_agrees_with_the_records_and_comes_true_for_every_product(release, product):
@@ -362,14 +358,13 @@ def check_random(seed):
         assert_row_comes_true(methods, method)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("seed", range(3))
 def test_rows_of_random_designs_come_true(seed):
     check_random(seed)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @each("seed", range(3, 30))
 def test_rows_of_many_random_designs_come_true(seed):
     check_random(seed)

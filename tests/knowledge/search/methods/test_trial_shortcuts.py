@@ -8,7 +8,7 @@ from knowledge.search.proposals.open_points import sites_with_open_platform
 from knowledge.search.proposals.variants import recommended
 from tests.support.knowledge.scenario_files import AS_OF, scenarios
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 PARTS = 60
@@ -30,9 +30,9 @@ def offered(design):
     }
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "part", [0, *(pytest.param(part, marks=pytest.mark.slow) for part in range(1, 4))]
+    "part", [0, *(pytest.param(part, marks=pytest.mark.release) for part in range(1, 4))]
 )
 def test_rows_and_ways_out_are_the_same_without_the_short_cuts(part, monkeypatch):
     stated = [

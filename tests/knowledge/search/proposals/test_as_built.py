@@ -70,8 +70,7 @@ def cited_addresses(passage, text):
     return " ".join(found[0] for found in starts.finditer(text))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("name", ["availability-group-alone", "availability-group-on-host-cluster"])
 def test_a_group_alone_gets_the_cheaper_standalone_hosts(name):
     proposal = proposal_for(name)
@@ -83,7 +82,7 @@ def test_a_group_alone_gets_the_cheaper_standalone_hosts(name):
     assert TWO_LAYERS["en"] not in report(proposal.advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "workloads", [(DAG,), (GROUP, CONTROLLERS), (GROUP | {"memory": 384},)], ids=str
 )
@@ -95,8 +94,7 @@ def test_standalone_hosts_are_not_discouraged_where_everything_takes_over(worklo
     assert recommended(design, AS_OF).design == proposal.advice.design
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_a_mixed_estate_keeps_its_cluster_and_gets_one_note(language):
     advice = proposal_for("availability-group-and-application").advice
@@ -117,7 +115,7 @@ def address_of(record):
     return sources()[guidance()[record].primary.source].url
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_note_blames_no_other_vms_where_there_are_none():
     site = {"host_count": 3, "shared_storage": {"iscsi": "yes"}}
     text = report(recommended(design_of(DAG, CONTROLLERS, site=site), AS_OF), "en")
@@ -127,7 +125,7 @@ def test_the_note_blames_no_other_vms_where_there_are_none():
     assert "other VMs" not in note
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_row_that_discourages_a_guest_cluster_cites_both_views():
     text = report(proposal_for("one-sql-server").advice, "en")
     (row,) = (row for row in rows(text, "Method", "Result") if "Guest cluster" in row["Method"])
@@ -181,8 +179,7 @@ def built(variant):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(9))
 def test_variants_differ_and_every_output_numbers_them_alike(seed):
     design = random_design(seed)

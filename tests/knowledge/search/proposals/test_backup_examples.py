@@ -90,14 +90,14 @@ def test_one_host_is_offered_on_a_condition_and_counts_once_it_is_taken():
     assert row_of(taken.advice, "Records", "host-loss", "rpo").achieved == (DAY, DAY)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("host_hours", "servers"), [(12, 1), (22, 1), (23, 2), (72, 2)])
 def test_one_host_is_recommended_if_its_stated_replacement_is_in_time(host_hours, servers):
     advice = recommended(design_of("practice", {"backup.host_hours": host_hours}), AS_OF)
     assert (ordered(advice, "server"), assessment_of(advice).status) == (servers, "met")
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "records",
     [
@@ -120,7 +120,7 @@ def test_one_host_is_not_offered_without_a_limit_on_the_restore():
     )
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "records", "status"),
     [
@@ -160,7 +160,7 @@ def test_a_fast_restore_denies_a_tiny_site_its_ordinary_network():
     assert row_of(advice, "Records", "corruption", "rto").status == "met"
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_store_reaches_every_output(language):
     advice = proposal("ledger").advice
@@ -178,7 +178,7 @@ def test_the_store_reaches_every_output(language):
     assert backup["logs"] == [{"workload": "Ledger", "interval_s": 900, "proposed": True}]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_workbook_carries_the_new_keys(language):
     site = {"existing.backup": "no", "backup.host_hours": 12}
@@ -188,8 +188,7 @@ def test_the_workbook_carries_the_new_keys(language):
     assert (read.design.sites, read.design.workloads) == (design.sites, design.workloads)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_one_host_is_told_with_what_it_counts_on(language):
     text = report(advise(design_of("practice", ONE_HOST), AS_OF), language)

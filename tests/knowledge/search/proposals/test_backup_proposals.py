@@ -50,8 +50,7 @@ def outcome(advice):
     return signature.assessed, signature.ordered
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_a_proposed_backup_is_copied_to_the_second_site():
     result = judged(TWO_SITES)
     assert ordered(result, "backup-capacity") == {"Recovery": 3}  # 2,360 GiB are 2.53 TB
@@ -61,8 +60,7 @@ def test_a_proposed_backup_is_copied_to_the_second_site():
     check_completeness(Diagram(result.assessment, "ja"))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_without_the_copy_summary_says_what_is_lost():
     result = judged(TWO_SITES, {"Main": {"offsite": {"backup": "no"}}})
     assert not ordered(result, "backup-capacity")
@@ -76,7 +74,7 @@ def test_without_the_copy_summary_says_what_is_lost():
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "changes",
     [
@@ -93,7 +91,7 @@ def test_no_copy_is_ordered_against_the_answers(changes):
     assert "Files" in lost(result)["Main"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("mbps", "is_short"), [(15, True), (19, False)])
 def test_a_stated_line_has_to_carry_a_stated_copy_too(mbps, is_short):
     copied = {"offsite": {"new_store": "second-site"}}
@@ -109,7 +107,7 @@ def test_the_copy_does_not_hold_what_is_not_backed_up():
     assert lost(judged(TWO_SITES, {"Scratch": scratch})) == {"Main": {"Scratch"}}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("offsite", "order", "gone"),
     [
@@ -131,8 +129,7 @@ def test_servers_without_data_lose_none():
     ) == {"Main": {"AD"}}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "controller", "other"),
     [(ONE_SITE, "AD", "Apps"), ("tier-retention-ja", "認証", "共有")],
@@ -145,7 +142,7 @@ def test_an_inherited_retention_of_controllers_is_capped_and_told(name, controll
     assert "capped at 180 days" in report(result, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_controllers_own_retention_is_judged():
     result = judged(ONE_SITE, {"AD": {"restore": {"back_to": "200 d"}}})
     assert rows_of(result, "corruption", "retention")["AD"].status == "at-risk"
@@ -158,7 +155,7 @@ def test_an_open_line_to_azure_is_ordered():
     assert is_met_with_a_controller_in_azure(result)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("offsite", "status"),
     [
@@ -173,8 +170,7 @@ def test_a_stated_line_to_azure_is_judged(offsite, status):
     assert (result.assessment.status, ordered(result, "line")) == (status, {})
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
     ("site", "status"), [({}, "met"), ({"machine_backup": "from-host"}, "at-risk")]
 )
@@ -186,8 +182,7 @@ def test_a_new_backup_of_sharepoint_is_made_inside_the_guests(site, status):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_only_the_shared_data_of_a_guest_cluster_is_backed_up_inside():
     cluster = {"deployment": "fci", "guest_storage": {"iscsi": "yes"}}
     result = judged("sharepoint", {"Portal": {"product": "sql-server", **cluster}})
@@ -205,15 +200,14 @@ def test_a_group_on_linux_meets_a_limit_that_allows_a_manual_failover(limit, sta
     assert (row.status, row.achieved[1], result.assessment.status) == (status, 3600, status)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_replication_is_a_condition_only_between_sites_in_operation():
     assert is_plainly_met(judged("new-recovery-site"))
     running = judged("new-recovery-site", {"DR": {"standing": "yes", "host_count": 1}})
     assert "replication" in {own.kind for own in briefing_of(running.advice).conditions}
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", PROPOSED)
 def test_accepting_the_proposal_changes_nothing(name):
     advice = judged(name).advice
@@ -223,8 +217,7 @@ def test_accepting_the_proposal_changes_nothing(name):
         assert outcome(assess(parse(write(design)).design, AS_OF).advice) == outcome(advice)
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "question"), PROPOSED.items())
 def test_a_design_signed_without_the_proposal_does_not_get_it(name, question):
     design = judged(name).advice.design

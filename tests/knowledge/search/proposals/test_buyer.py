@@ -56,7 +56,7 @@ def speeds(advice):
     return {item.of for item in assessment_of(advice).order_items if item.kind in network}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("instances", "site", "speed"),
     [

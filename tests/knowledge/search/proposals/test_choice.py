@@ -38,8 +38,7 @@ def standalone():
     return proposal.choose([v.pattern for v in proposal.variants].index("standalone") + 1)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(len(TOPOLOGIES)))
 def test_a_chosen_variant_is_the_one_that_was_shown(seed):
     proposal = propose(random_estate(seed, 9, list(TOPOLOGIES)[seed]), AS_OF)
@@ -49,8 +48,7 @@ def test_a_chosen_variant_is_the_one_that_was_shown(seed):
         assert (kept.rows, kept.order_items) == (shown.rows, shown.order_items)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_command_python_and_saved_choice_agree(capsys):
     design = load(FIRM).design
     main(["assess", str(FIRM), "--variant", "3", "--as-of", AS_OF, "--lang", "en"])
@@ -104,7 +102,7 @@ def test_only_answers_of_a_variant_can_be_adopted():
     assert [problem.code for problem in loaded.problems] == ["unknown-key"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_signed_variant_is_found_again_when_another_is_recommended():
     patient = parse(SMALL.replace("200}", "200, tolerated: {outage: 4 h}}")).design
     proposal = propose(patient, AS_OF)

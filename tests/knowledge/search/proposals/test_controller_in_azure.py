@@ -37,8 +37,7 @@ def controllers_bought(result):
     return {"azure-controller", "small-server"}.intersection(ordered(result))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @pytest.mark.parametrize("directory", ["instances: 2", ""])
 def test_it_replaces_the_condition_and_the_small_server(directory):
     result = result_of(main(directory=directory))
@@ -69,8 +68,7 @@ def test_the_only_controller_of_a_domain_needs_none():
     assert (controllers_bought(result), "azure-controller" in conditions(result)) == (set(), False)
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_small_server_stays_an_option_with_a_way_back():
     offered = decision_on(result_of(main()), OUTSIDE)["choices"]
     assert [entry["id"] for entry in offered if entry["recommended"]] == ["azure"]
@@ -82,8 +80,7 @@ def test_the_small_server_stays_an_option_with_a_way_back():
         assert decision_on(result, OUTSIDE)["answer"] == "accepted"
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "design", [main(RUNNING, azure="azure_mbps: 100"), main(azure="controller: no")]
 )

@@ -22,7 +22,7 @@ def controllers(parts):
     return result.status, "".join(sorted(sites))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parts", "sites"),
     [

@@ -44,7 +44,7 @@ def clusters(proposal):
     return list(assessment_of(proposal.advice).blueprint.clusters.values())
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "clustered"),
     [
@@ -87,7 +87,7 @@ def test_a_recovery_site_for_everything_takes_the_models_of_its_main_site():
     assert models[0] == models[1]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_recovery_site_for_little_gets_smaller_hosts():
     both = f"{PAIR}, {DISASTER}}}, {{name: Rest, site: HQ, {MANY}, survive: {{site: no}}"
     by_site = {cluster.site: cluster.host for cluster in clusters(proposal_for(both, "", RECOVERY))}
@@ -111,7 +111,7 @@ def test_prices_count_where_only_some_items_have_one():
         assert compare_order_costs(with_array, [server, licences], prices).sign == sign
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(20))
 def test_a_higher_price_never_favours_the_variant_with_more_of_the_item(seed):
     source = random.Random(seed)
@@ -151,7 +151,7 @@ def test_cost_is_a_ratio_with_its_causes_and_never_money(language):
     assert not re.search("[$¥円]|USD", proposals_markdown(variants, language))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "site", ["", "shared_storage: {fc-san: yes}", "clusters: {plan: 'general: 3; general: 3'}"]
 )

@@ -19,8 +19,9 @@ from knowledge.search.proposals.search import Completer
 from knowledge.search.proposals.variants import propose, recommended, taken
 from knowledge.text.search.proposals import descriptive_variant_name
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 PATIENT = "tolerated: {outage: 4 h, loss: 1 h}"
@@ -76,7 +77,6 @@ def assert_each_variant_can_be_taken(found):
             )
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("case", "expected"),
     [
@@ -108,7 +108,7 @@ def test_a_preset_keeps_the_cluster_unless_peers_take_over(untouched, expected):
     assert platform(advice, "B") == expected
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_copy_is_at_the_head_office_and_the_cluster_is_an_alternative():
     found = with_branch()
     blueprint = blueprint_of(found.advice)
@@ -117,8 +117,7 @@ def test_the_copy_is_at_the_head_office_and_the_cluster_is_an_alternative():
     assert_each_variant_can_be_taken(found)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", thinned(range(3), 3))
 def test_each_branch_is_ranked_whatever_the_others_need(seed):
     # limits, Mbps, GB of disks; 1 Mbps cannot carry the changes of 3 TB
     kinds = {
@@ -152,9 +151,9 @@ def test_a_branch_that_cannot_wait_is_not_tried_without_its_cluster(limits, is_t
     assert bool(trials) == is_tried
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize(
-    "seed", [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 12))]
+    "seed", [0, *(pytest.param(seed, marks=pytest.mark.release) for seed in range(1, 12))]
 )
 def test_branches_get_the_same_when_all_are_tried(seed, monkeypatch):
     source = random.Random(seed)
@@ -227,7 +226,7 @@ def test_the_failure_of_the_only_switch_cuts_the_machines_off(outage, fate):
     assert [failure.worst_fate for failure in failures if failure.id == "switch"] == [fate]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_ordinary_switch_is_explained_and_kept():
     text = report(tiny().advice, "en")
     assert "We propose 1 Gbps" in text
@@ -244,7 +243,6 @@ def spares(advice):
     return {cluster.spare_hosts for cluster in blueprint_of(advice).clusters.values()}
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("case", "expected"),
     [((1800,), 2), ((400, "", 32), 2), ((1000,), 1), ((1050, "spare_hosts: 1"), 1)],
@@ -275,7 +273,6 @@ def restored(variant):
     return [name for name, own in blueprint_of(variant.advice).workloads.items() if own.offsite]
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(
     ("case", "offered"),
     [
@@ -297,7 +294,7 @@ def test_a_restore_is_offered_beside_replica_where_it_meets_the_limits(case, off
     assert not restored(found.variant)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_the_restore_takes_a_smaller_recovery_host():
     found = with_recovery_site()
     first, *_, last = (blueprint_of(v.advice).clusters_at("DR")[0].host for v in found.variants)
@@ -305,7 +302,6 @@ def test_the_restore_takes_a_smaller_recovery_host():
     assert_each_variant_can_be_taken(found)
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(("speed", "verdict"), [(500, "suitable"), (50, "insufficient")])
 def test_a_restore_is_judged_by_its_limits_beside_a_named_site(speed, verdict):
     backup = f"backup: yes, backup_hours: 24, lead_hours: 8, restore_mb_s: {speed}"

@@ -20,7 +20,7 @@ from knowledge.search.proposals.variants import Variant, variants
 from tests.support.designs.proposal_cases import AS_OF, CASES, design_of
 from tests.support.random_designs import Place, asked_places, unknown_at, values_of, with_answers
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 DESIGNS, COMPLETIONS = 14, 3

@@ -12,6 +12,7 @@ from knowledge.search.changes import Point, changes_at_site, design_with_changes
 from knowledge.search.proposals.regrouping import ONE_STRETCHED
 from knowledge.search.proposals.variants import propose
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 
 SITE = {"host_release": "2025", "witness.azure": "yes", "local_controller": "outside"}
 SIZE = {"site": "A", "processors": 4, "memory": 16, "disk_gb": 150}
@@ -38,7 +39,7 @@ def sound_variants(proposal):
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_sites_5_ms_apart_are_offered_the_stretched_cluster_first():
     limits = {"disaster.outage": 30 * MINUTE, "disaster.loss": 0}
     design = design_of({"product": "other", "instances": 20, **limits}, round_trip="up-to-5")
@@ -55,7 +56,7 @@ def test_sites_5_ms_apart_are_offered_the_stretched_cluster_first():
     assert taken.status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("site", "round_trip"), [(TWO_BUILDINGS, ""), ({}, "up-to-5")])
 def test_arrays_mirror_where_the_standard_edition_limits_storage_replica(site, round_trip):
     workload = {"product": "other", "disaster.outage": 10 * MINUTE, "disaster.loss": 0}
@@ -110,9 +111,8 @@ def open_choices(design):
     yield from changes_at_site("A", {"host_count": 4})
 
 
-@pytest.mark.long_repeats(keep_every=16)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(16))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(16), 16))
 def test_no_single_answer_turns_a_miss_into_met(seed):
     design = random_design(random.Random(seed))
     proposal = propose(design, AS_OF)

@@ -21,7 +21,7 @@ from tests.support.jobs.cures import design_with_method
 from tests.support.long_proofs import groups
 from tests.support.random_estates import TOPOLOGIES, random_estate
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 AS_OF = "2026-12-25"
@@ -76,7 +76,7 @@ def result(proposal):
     return proposal.chosen, variants, as_data(proposal.advice), assessment_of(proposal.advice)
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", groups(8))
 def test_a_proposal_after_each_change_equals_a_fresh_one(seed):
     source = random.Random(seed)
@@ -122,7 +122,6 @@ def test_variants_with_a_condition_are_searched_for_when_they_are_looked_at(monk
     assert result(proposal) == result(propose(design, AS_OF))
 
 
-@pytest.mark.long_repeats(keep_every=2)
 @pytest.mark.parametrize(("machines", "waits"), [(2, False), (60, True)])
 def test_standalone_hosts_for_a_large_site_wait_until_they_are_looked_at(
     machines, waits, monkeypatch

@@ -10,6 +10,7 @@ from hyperv_ha_advisor import assess, report
 from knowledge.estate.blueprint.model import DAILY_CHANGE
 from tests.support.designs.design_files import SIZE, is_plainly_met, rows_of
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 
 NEW = {"host_release": 2025}
 EXISTING = NEW | {"standing": "yes", "host_count": 2, "shared_storage": {"iscsi": "yes"}}
@@ -83,9 +84,8 @@ def test_existing_log_shipping_is_judged_by_its_condition():
     assert (minutes_lost(result), minutes_lost(result, "corruption")) == (("met", 40), ("met", 20))
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(6), 2))
 def test_writing_the_proposed_interval_down_changes_nothing(seed):
     pick = random.Random(seed).choice
     answers = [SHIPPED, {"product": "sql-server", "tolerated": {"outage": "2 min"}}][seed % 2] | {
@@ -131,8 +131,7 @@ def test_a_lone_controller_relies_on_the_site_link_when_its_host_fails(hosts, is
     assert ("site link interval" in str(result.to_dict()["conditions"])) == is_condition
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_settings_give_both_intervals():
     directory = {"name": "AD", "site": "A", **AD, **SIZE, "survive": {"site": "yes"}}
     result = two_sites(SHIPPED, 20, directory)

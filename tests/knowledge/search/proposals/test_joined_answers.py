@@ -48,7 +48,7 @@ def replaced(design):
     return {(point.label, point.question): (was, now) for point, was, now in found}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_site_without_azure_takes_the_cloud_witness_from_the_cluster():
     sound = recommended(near_sites(west={"witness.azure": "yes"}), AS_OF)
     assert sound.decision("witness", "East").chosen == "cloud"
@@ -61,8 +61,7 @@ def test_a_site_without_azure_takes_the_cloud_witness_from_the_cluster():
         assert any(label in text for text in variant_prerequisite_texts(variant, language))
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_sites_stay_apart_for_a_system_that_must_run_when_cut_off():
     sound = recommended(near_sites(line_control={"survive.isolation": "no"}), AS_OF)
     assert (assessment_of(sound).status, len(sound.design.sites)) == ("met", 1)
@@ -72,8 +71,7 @@ def test_sites_stay_apart_for_a_system_that_must_run_when_cut_off():
     assert "Line control must keep running" in finding_rows(advice, "en")[0].problem
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("answers", [{"host_count": 2}, {"shared_storage.iscsi": "yes"}])
 def test_sites_that_specify_the_proposal_are_joined_also_after_signing(answers):
     design = near_sites(answers, answers)

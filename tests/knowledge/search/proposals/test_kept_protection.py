@@ -24,7 +24,7 @@ from knowledge.search.proposals.variants import (
 )
 from tests.support.jobs.work import advices_for
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 AS_OF = "2027-01-08"
 # A restart is too slow for Orders, and no method recovers Labels from a disaster in time.
@@ -56,7 +56,6 @@ def deployment_of_orders(advice):
     return advice.design.proposed["workload:Orders"].get("deployment")
 
 
-@pytest.mark.long_repeats(keep_every=5)
 @pytest.mark.parametrize(
     ("edit", "is_kept", "is_protected"),
     [
@@ -93,7 +92,7 @@ def test_a_relaxed_disaster_rto_keeps_the_platform_and_still_lists_its_rivals():
     assert [each.design for each in listed] == [each.design for each in variants(design, AS_OF)]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_plan_that_the_full_search_does_not_confirm_is_searched_again():
     advice = shop()
     kept_protection = ProtectionSearches.kept_protection

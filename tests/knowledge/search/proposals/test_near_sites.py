@@ -43,7 +43,7 @@ def reopened(design):
     return assessment_of(recommended(parse(write(design)).design, AS_OF))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("replacements", "offer"),
     [
@@ -90,7 +90,7 @@ def test_the_offer_is_the_estate_entered_as_one_site():
     assert outline(assessment_of(offer.advice)) == outline(assessment_of(advice_on("2b")))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_report_and_methods_name_the_cluster_with_its_conditions():
     advice = advice_on("2a")
     summary = report(advice, "en").partition("\n## 2")[0]
@@ -113,7 +113,7 @@ def test_two_buildings_are_offered_replica_where_it_is_fast_enough():
     assert "becomes a recovery site, so recovery from a disaster is manual" in offer["Result"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limit", "concedes"), [("1 min", True), ("3 min", False), ("10 min", False)]
 )

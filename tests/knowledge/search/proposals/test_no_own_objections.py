@@ -67,7 +67,7 @@ def test_dhcp_is_a_condition_where_the_only_host_fails_over_to_azure():
     assert (result.status, asks_for_dhcp(result)) == ("met", True)
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("site", [{"host_count": 2}, {}])
 def test_no_larger_hosts_are_ordered_for_dhcp(site):
     # With a controller in Azure, a cluster needs no small server and is no longer much dearer.
@@ -78,8 +78,7 @@ def test_no_larger_hosts_are_ordered_for_dhcp(site):
     assert result.advice.design.proposed["site:Main"]["host_memory"] < 64
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_the_row_of_dhcp_says_what_is_lost():
     text = report(assess_file(AZURE))
     assert "Leases are not carried over" in text

@@ -16,6 +16,7 @@ from hyperv_ha_advisor import assess, load, report
 from knowledge.search.changes import Point, design_with_changes, with_edited_answers
 from knowledge.text.catalogue import phrase
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 from tests.support.outputs.design_chapters import protection, settings
 
 DC = "ad-domain-controller"
@@ -48,8 +49,7 @@ def controllers(result):
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness():
     result = assess(plants(), AS_OF)
     assert (result.status, controllers(result)) == ("met", AS_LISTED)
@@ -64,8 +64,7 @@ def test_plants_with_their_own_controllers_get_none_added_and_keep_their_witness
     assert row["Replication to HQ"].lower() == phrase("why_design.copy.peers.label", "en")
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_only_the_plant_without_a_controller_gets_one():
     result = assess(without_controller(plants(), "PB-DC"), AS_OF)
     assert (result.status, controllers(result)) == ("met", AS_LISTED)
@@ -78,7 +77,7 @@ def test_only_the_plant_without_a_controller_gets_one():
     assert [band.method for band in drawn].count("controllers") == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_plant_that_refuses_one_misses_the_requirement():
     refusal = [(Point("site", ("Plant B",), "local_controller"), "listed")]
     result = assess(design_with_changes(without_controller(plants(), "PB-DC"), refusal), AS_OF)
@@ -86,7 +85,7 @@ def test_a_plant_that_refuses_one_misses_the_requirement():
     assert (result.status, missed) == ("not-met", {("Plant B-1", "isolation")})
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_copies_go_to_the_largest_site_whatever_its_name():
     design = plants()
     sites = tuple(replace(site, name=site.name.replace("HQ", "Tokyo")) for site in design.sites)
@@ -139,10 +138,12 @@ def outcome(design):
     return result.status, controllers(result), hosts
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [*range(2), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 18))]
+    "seed",
+    thinned(
+        [*range(2), *(pytest.param(seed, marks=pytest.mark.release) for seed in range(2, 18))], 2
+    ),
 )
 def test_another_grouping_gives_the_same_hosts_controllers_and_verdict(seed):
     sites, groups = random_groups(random.Random(seed))

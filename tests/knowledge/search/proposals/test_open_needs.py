@@ -35,21 +35,21 @@ def targets(assessment):
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_providers_follow_their_dependant_to_the_other_main_site():
     assessment = best({"A": OPEN, "C": OPEN, **SERVICES})
     assert (assessment.status, targets(assessment)) == ("met", {"AD": "C", "DB": "C", "APP": "C"})
     assert assessment.blueprint.workloads["AD"].deployment == "multi-master"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_provider_that_is_not_to_survive_stays():
     assessment = best({"A": OPEN, "C": OPEN, **SERVICES}, {"DB": {"survive": {"site": "no"}}})
     assert assessment.status == "not-met"
     assert "DB" not in targets(assessment)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_offer_of_azure_covers_the_providers():
     offer = next(item for item in search({"A": OPEN, **SERVICES}) if "azure" in item.condition)
     assessment = assessment_of(offer.advice)
@@ -57,7 +57,7 @@ def test_the_offer_of_azure_covers_the_providers():
     assert (assessment.status, copied) == ("met", {"AD", "DB", "APP"})
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_one_of_two_recovery_sites_is_chosen():
     assessment = best({"A": OPEN, "B": OPEN, "C": OPEN | {"role": "dr"}, "APP": SURVIVES})
     assert (assessment.status, targets(assessment)) == ("met", {"APP": "B"})
@@ -95,7 +95,7 @@ def test_an_added_node_shares_the_data_of_its_cluster():
     assert [vm.size.disk for vm in workload.machines] == [8000, 128]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("growth", "warned"), [(None, True), (0, False)])
 def test_full_hosts_without_growth_are_pointed_out(growth, warned):
     site = OPEN | {"host_count": 3, "host_memory": 100, "growth_percent": growth}

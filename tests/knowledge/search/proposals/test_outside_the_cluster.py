@@ -54,7 +54,7 @@ def findings(advice):
     return {finding.id for finding in advice.findings}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("general", "way"), [({}, "certificate"), ({"replication_encryption": "no"}, "kerberos")]
 )
@@ -79,8 +79,7 @@ def test_sites_in_operation_stay_as_they_are():
     assert not blueprint_of(advice).added_controllers
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_one_licensed_server_holds_the_controller_and_the_witness():
     advice = firm()
     assert devices(advice) == [SHARED]
@@ -108,7 +107,7 @@ def test_one_answer_owns_or_refuses_a_server(answers, expected, warns):
     assert (INSIDE in findings(advice)) == warns
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("main", "second", "added", "has_server"),
     [
@@ -166,8 +165,7 @@ def test_the_campus_with_a_cloud_witness_orders_a_server_for_the_controller():
     assert assessment_of(advice).status == "met"
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answers",
     [
@@ -188,8 +186,7 @@ def test_taking_adopting_and_signing_keep_the_result(answers):
         assert [row.status for row in after.rows] == [row.status for row in before.rows]
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "step"),
     [

@@ -13,7 +13,7 @@ from knowledge.estate.blueprint.model import Event
 from tests.support.jobs.choosing import about, ordered, taken
 from tests.support.outputs.rationale import rows
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 SIZE = "processors: 2, memory: 8, disk_gb: 900"
 DIRECTORY = f"name: AD, site: Main, product: ad-domain-controller, instances: 2, {SIZE}"
@@ -36,7 +36,7 @@ def test_a_small_server_beside_running_hosts_gets_its_licence():
     assert ordered(design, "windows-licence", "Main") == 16
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_new_recovery_site_takes_the_controller_of_a_running_cluster():
     app = f"name: App, site: Main, product: other, {COPIED}"
     design = designed([f"Main, {RUNNING}", "Far, role: dr"], DIRECTORY, app)
@@ -53,7 +53,7 @@ def test_a_new_recovery_site_takes_the_controller_of_a_running_cluster():
     ]
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_standby_by_log_shipping_is_no_member_and_added_replicas_are_not_backed_up():
     database = f"name: DB, site: Main, product: sql-server, {COPIED}, tolerated: {{outage: 2 min}}"
     design = designed(["Main", "Far, role: dr"], f"{database}, restore: {{loss: 1 d}}")
@@ -81,7 +81,7 @@ def test_memory_does_not_set_a_size_that_the_processors_need_anyway():
     assert not Utilisation(usages, packing_bound=True).is_limited_by_vm_placement
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_a_faster_line_is_ordered_only_if_the_customer_takes_it():
     app = f"name: App, site: Main, product: other, {COPIED}"
     design = designed(["Main, daily_change_percent: 20", "Far, role: dr"], DIRECTORY, app)

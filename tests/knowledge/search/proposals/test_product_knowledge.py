@@ -63,7 +63,7 @@ def test_the_database_of_a_proposed_pool_is_copied_whether_written_or_assumed(wr
     assert statuses(advice, "W", Event.SITE, Measure.RTO) == ["met"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["skype-for-business", "operations-manager", "sharepoint"])
 @pytest.mark.parametrize("outage", ["2 min", "1 h"])
 def test_an_assumed_dependency_leads_to_the_same_rows_as_a_written_one(product, outage):
@@ -91,7 +91,7 @@ def test_a_database_that_is_not_to_survive_the_site_gets_no_copy():
 POOL = {"product": "skype-for-business", "deployment": "pool", "instances": 3}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("limits", [{"loss": 0, "outage": "30 min"}, {"outage": "4 h"}])
 def test_one_skype_pool_does_not_survive_a_building(limits):
     advice = advised([TWO_BUILDINGS], DC=DC, DB=DB, W=POOL | {"disaster": limits})
@@ -113,7 +113,7 @@ def test_a_pool_of_another_product_survives_a_building():
     assert statuses(advice, "W", Event.SITE, Measure.RTO) == ["met"]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("manager", "server", "expected"),
     [
@@ -133,7 +133,7 @@ def test_each_release_of_operations_manager_has_its_sql_servers(manager, server,
     assert statuses(advice, "W", Event.NORMAL, Measure.SUPPORT) == expected
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "added"),
     [
@@ -190,7 +190,7 @@ def test_the_passive_server_is_slow_after_a_host_failure(outage, verdict, said):
     assert said in method_row_texts(row, "en").reason
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(("servers", "asks"), [(17, True), (2, False)])
 def test_copies_beyond_the_licensed_hosts_are_a_question_for_the_reseller(servers, asks):
     """17 servers of 8 vCPUs take 136 licences by VM, and 96 for their three hosts."""

@@ -20,6 +20,7 @@ from tests.support.knowledge.specified_proposals import (
     open_estate,
     proposed_values,
 )
+from tests.support.long_proofs import thinned
 
 
 def offenders(seed, count=None):
@@ -33,28 +34,26 @@ def offenders(seed, count=None):
     }
 
 
-@pytest.mark.long_repeats(keep_every=4)
-@pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(len(SHAPES)))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(len(SHAPES)), 4))
 def test_some_proposed_values_of_each_kind_of_estate(seed):
     assert not offenders(seed, count=3)
 
 
-@pytest.mark.sweep
-@pytest.mark.long_repeats(keep_every=25)
-@pytest.mark.parametrize("seed", range(25))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", thinned(range(25), 25))
 def test_every_proposed_value(seed):
     assert not offenders(seed)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [16, 21], ids=["file server", "farm"])
 def test_preferring_the_proposed_replication_of_a_product(seed):
     design, wish = open_estate(seed), Point("workload", ("Core",), "wishes.second_copy")
     assert not differences_when_specified(design, recommended(design, AS_OF), (wish, "application"))
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wish", "hosts"),
     [
@@ -70,7 +69,7 @@ def test_only_a_wish_that_two_hosts_cannot_follow_buys_a_third(wish, hosts):
     assert [cluster.hosts for cluster in clusters(proposed(design))] == [hosts]
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("main", "count", "recovery"),
     [("s2d", 51, "s2d"), ("iscsi", 51, "iscsi"), ("s2d", 50, "local")],
@@ -82,7 +81,7 @@ def test_more_than_50_copies_get_a_cluster_on_the_specified_storage(main, count,
     assert {own.site: own.storage.kind for own in clusters(result)} == {"A": main, "DR": recovery}
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("replication", ["storage-replica", "array", "array-asynchronous"])
 @pytest.mark.parametrize("storage", ["fc-san", "iscsi", "shared-sas"])
 def test_a_stretched_cluster_starts_with_two_hosts_in_each_place_on_any_array(storage, replication):

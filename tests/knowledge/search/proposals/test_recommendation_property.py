@@ -8,18 +8,17 @@ import pytest
 from knowledge.estate.assessment.evaluate import assessment_of
 from knowledge.search.proposals.variants import recommended
 from tests.support.designs.sized_designs import AS_OF
-from tests.support.long_proofs import FULL
+from tests.support.long_proofs import FULL, thinned
 from tests.support.random_estates import TOPOLOGIES, random_estate
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 SIZES = (2, 9, 40, 300, 1200, 5000) if FULL else (2, 9, 300)
 ESTATES = [*product(SIZES, TOPOLOGIES), (5000, "one-room")]
 
 
-@pytest.mark.long_repeats(keep_every=13)
-@pytest.mark.parametrize("seed", range(len(ESTATES)))
+@pytest.mark.parametrize("seed", thinned(range(len(ESTATES)), 13))
 def test_the_recommendation_passes_its_own_assessment(seed):
     design = random_estate(seed, *ESTATES[seed])
     advice = recommended(design, AS_OF)

@@ -64,7 +64,7 @@ def test_each_event_is_judged_by_its_own_copy(wish):
     assert rows[SITE, Measure.RTO].achieved[0] == 8 * HOUR + 10_738 + 15 * MINUTE
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answers", "expected"),
     [

@@ -37,7 +37,7 @@ def order(advice):
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "edition"),
     [
@@ -58,8 +58,7 @@ def test_an_open_edition_is_standard_where_that_will_do(old, new, edition):
     assert ordered(result, "sql-licence") == {("Main", edition): 4}
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 def test_only_the_database_that_log_shipping_would_fail_keeps_its_third_replica():
     given = design("sql-enterprise")
     database = given.workload("DB")
@@ -73,7 +72,7 @@ def test_only_the_database_that_log_shipping_would_fail_keeps_its_third_replica(
     assert "one database" in report(advice, "en")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("answer", "standbys", "balancers"),
     [("", 1, 2), (" second_copy: {instances: 2},", 2, 3), (" instances: 2,", 2, 3)],
@@ -85,7 +84,7 @@ def test_one_web_server_has_one_standby_without_a_balancer(answer, standbys, bal
     assert sum(ordered(result, "load-balancer").values()) == balancers
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_passive_exchange_vm_gets_a_small_host():
     result = assessed("passive-exchange")
     _, lone = result.blueprint.clusters_at("Recovery")
@@ -100,7 +99,7 @@ def test_a_passive_exchange_vm_gets_a_small_host():
     assert (licences["Recovery", "datacenter"], licences["Recovery", "standard"]) == (128, 16)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", ["host_count: 4", "spare_hosts: 1"])
 def test_stated_hosts_keep_the_passive_vm_in_a_cluster(answer):
     result = assessed("passive-exchange", "role: dr,", f"role: dr, {answer},")
@@ -108,7 +107,7 @@ def test_stated_hosts_keep_the_passive_vm_in_a_cluster(answer):
     assert all(cluster.clustered for cluster in result.blueprint.clusters.values())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_single_host_beside_a_cluster_is_refused_for_active_vms():
     plan = 'shared_storage: {iscsi: yes}, clusters: {plan: "general: 5; Exchange: 1"},'
     result = assessed("passive-exchange", "name: Main,", f"name: Main, {plan}")
@@ -116,7 +115,7 @@ def test_a_single_host_beside_a_cluster_is_refused_for_active_vms():
     assert "too-few-hosts" in {row.reason for row in result.rows}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("answer", "hosts"), [("", 4), (" host_count: 3,", 3)])
 def test_four_hosts_take_the_licences_of_three(answer, hosts):
     result = assessed("three-big-hosts", "name: Main,", f"name: Main,{answer}")
@@ -126,7 +125,7 @@ def test_four_hosts_take_the_licences_of_three(answer, hosts):
     }  # the witness server
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_stretched_cluster_is_chosen_where_it_alone_meets_the_limits():
     advice = recommended(design("near-sites"), AS_OF)
     (cluster,) = assessment_of(advice).blueprint.clusters.values()
@@ -136,7 +135,7 @@ def test_the_stretched_cluster_is_chosen_where_it_alone_meets_the_limits():
     assert assessment_of(proposal.choose(2).advice).status == "at-risk"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -161,8 +160,7 @@ def test_sites_that_were_signed_apart_stay_apart():
     assert order(recommended(signed(apart, "1", AS_OF), AS_OF)) == order(apart)
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_adopting_and_signing_keep_the_order(name):
     advice = recommended(design(name), AS_OF)

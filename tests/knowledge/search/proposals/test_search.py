@@ -57,7 +57,7 @@ def platforms(assessment):
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_near_sites_get_a_basic_group_and_the_offer_that_their_line_allows():
     first, offer, _ = options = search(TWO_BUILDINGS)
     across, joined = assessment_of(first.advice), assessment_of(offer.advice)
@@ -71,7 +71,7 @@ def test_near_sites_get_a_basic_group_and_the_offer_that_their_line_allows():
     assert assess(saved, AS_OF).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_campus_is_offered_with_its_round_trip_where_the_storage_is_a_pool():
     pool = {"shared_storage": {"s2d": "yes"}}
     options = search(
@@ -86,7 +86,7 @@ def test_a_campus_is_offered_with_its_round_trip_where_the_storage_is_a_pool():
     assert "One page of Microsoft" in variant_comparison_table(options, "en").reasons[place][0]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_branch_gets_one_host_and_a_running_controller():
     result = best(
         {"A": OPEN | {"host_count": 2}, "B": OPEN, "AD": AD, "DB": SQL, "APP": {"instances": 6}}
@@ -108,14 +108,14 @@ def test_a_small_estate_gets_two_hosts(machines, hosts):
     assert (result.status, platforms(result)) == ("met", [(hosts, True)])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("machines", "memory"), [(60, 4), (40, 400)])
 def test_a_large_recovery_site_is_a_cluster(machines, memory):
     result = best({"A": OPEN, "B": OPEN, "APP": {"instances": machines, "memory": memory}})
     assert all(clustered for _, clustered in platforms(result))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workload", "deployment", "status"),
     [
@@ -145,7 +145,7 @@ def test_a_site_in_operation_gets_a_deployment_only_on_request():
     assert best(running, {"DB": {"deployment": "propose"}}).status == "met"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("limits", "condition"),
     [
@@ -170,7 +170,7 @@ def test_a_stated_platform_is_cured_by_an_off_site_copy():
     assert [key.question for key, _ in cure_for_row(advice, row).changes] == ["offsite.azure"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "ja"])
 def test_the_report_names_both_off_site_copies(language):
     restored = surviving() | {"wishes": {"second_copy": "backup-restore"}}
@@ -191,7 +191,7 @@ def test_an_unknown_second_building_is_used_but_not_counted_as_met():
     assert (result.blueprint.clusters_at("A")[0].stretched, result.status) == (True, "unknown")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("limit", [None, {"outage": "5 min"}])
 @pytest.mark.parametrize(
     "answer",
@@ -223,7 +223,7 @@ def test_an_expired_override_is_not_escaped(decision, option):
     assert (advice.decision(decision, "A").chosen, assessment_of(advice).exit_status) == (option, 1)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", ["fc-san", "smb3", "shared-sas"])
 def test_preferred_storage_is_proposed(storage):
     result = best({"A": OPEN | {"wishes": {"host_storage": storage}}, "APP": {}})
@@ -255,7 +255,7 @@ def test_a_network_plan_that_gives_way_is_named_with_the_verdict():
     assert "not followed" in data["summary"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_sizes_follow_the_load_until_they_are_fixed():
     variant = search({"A": OPEN, "APP": {"instances": 4}})[1]
     grown = sized_design({"APP": {"instances": 60, "memory": 64}}).workloads

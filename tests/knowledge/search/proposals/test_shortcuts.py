@@ -30,8 +30,7 @@ def recommendation_and_work(design):
     return found[0], work
 
 
-@pytest.mark.long_repeats(keep_every=2)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("stem", ["", "database-without-loss"])
 def test_standalone_hosts_need_no_search_of_their_own(stem):
     design = faulty(stem) if stem else parse(LARGE_SITE_WITH_A_MISS).design

@@ -10,7 +10,7 @@ from tests.support.paths import ROOT
 EXAMPLES = ROOT / "examples"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "database", "deployment"),
     [

@@ -46,8 +46,7 @@ def written_out(kind, entity, share, source):
     return replace(entity, answers={**defaults, **entity.answers})
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "silent",
     [
@@ -84,7 +83,7 @@ def test_a_stated_server_for_the_witness_replaces_the_device_and_nothing_else():
     assert changed == [("usb-share", "file-share")]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("question", gates())
 def test_a_detail_implies_its_gate_and_its_default_does_not(question):
     asks, (gate, word) = by_id("site")[question], gates()[question]

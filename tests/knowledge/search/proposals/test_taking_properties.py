@@ -17,17 +17,20 @@ from knowledge.search.trials import MISSED
 from knowledge.text.explanation import noted_name
 from knowledge.text.plan.fixes import cure_or_hint_text
 from tests.support.designs.sized_designs import AS_OF
+from tests.support.long_proofs import thinned
 from tests.support.random_estates import TOPOLOGIES, random_estate
 from tests.support.screens.screen_driver import design_of, opened, take
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 MAX_ROWS = 4
 
 
 def seeds(quick, total):
-    return [pytest.param(seed, marks=[pytest.mark.slow] * (seed >= quick)) for seed in range(total)]
+    return [
+        pytest.param(seed, marks=[pytest.mark.release] * (seed >= quick)) for seed in range(total)
+    ]
 
 
 def estate(seed):
@@ -35,7 +38,7 @@ def estate(seed):
     return random_estate(seed, machines, TOPOLOGIES[seed % len(TOPOLOGIES)])
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", seeds(2, 6))
 def test_command_python_and_screen_agree_on_every_variant(seed, tmp_path, capsys):
     design = random_estate(seed, 2 + seed, TOPOLOGIES[seed % len(TOPOLOGIES)])
@@ -87,8 +90,7 @@ def cures_taken(design, seed):
     return results
 
 
-@pytest.mark.long_repeats(keep_every=3)
-@pytest.mark.parametrize("seed", seeds(3, 24))
+@pytest.mark.parametrize("seed", thinned(seeds(3, 24), 3))
 def test_a_cure_of_a_stated_design_meets_its_row_and_raises_no_unnamed_warning(seed):
     design = taken(recommended(falling_short(seed), AS_OF).design)
     for text, still_missed, new in cures_taken(design, seed):
@@ -96,7 +98,7 @@ def test_a_cure_of_a_stated_design_meets_its_row_and_raises_no_unnamed_warning(s
         assert not [name for name in new if name not in text], text
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("seed", seeds(2, 12))
 def test_a_cure_of_a_proposed_design_meets_its_row(seed):
     for text, still_missed, _ in cures_taken(falling_short(seed), seed):

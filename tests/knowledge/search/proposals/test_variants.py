@@ -25,8 +25,7 @@ PUBLISHED = yaml.safe_load(
 )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("case", CASES, ids=lambda one: one["name"])
 def test_variants_and_their_order(case: Any) -> None:
     assert set(case["by"]) <= set(guidance())
@@ -54,7 +53,7 @@ def _built(advice: Advice) -> dict[str, object]:
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_published_designs_come_out_as_they_were_built() -> None:
     """All but two at the most, and what differs rests on a record that is applied."""
     alike = 0
@@ -84,8 +83,7 @@ def _judged(advice: Advice) -> object:
     )
 
 
-@pytest.mark.long_sweep
-@pytest.mark.sweep
+@pytest.mark.release
 @each("case", CASES, ids=lambda one: one["name"])
 def test_a_variant_that_is_taken_is_judged_the_same(case: Any) -> None:
     design = design_of(case["design"])
@@ -116,7 +114,7 @@ def test_few_designs_are_judged_for_three_answers(monkeypatch: pytest.MonkeyPatc
     assert len(judged) <= len(found) + 2
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_only_differences_are_compared_in_a_few_words() -> None:
     _, found = _first("38 machines and a second building that may be used")
     for language in ("en", "ja"):

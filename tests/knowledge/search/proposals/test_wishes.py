@@ -92,7 +92,7 @@ def test_exchange_that_prefers_its_own_protection_becomes_a_dag():
     assert (built(result, "guest_layer", "MAIL"), result.exit_status) == ("application", 0)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_a_suitable_wish_is_built_and_the_better_option_named():
     app = {
         "disaster": {"loss": "15 min", "outage": "4 h"},
@@ -124,7 +124,7 @@ def test_stated_hosts_get_an_availability_group_only_if_planned_and_open(site, s
     assert (deployment(result, "DB"), result.status) == expected
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "sentence"),
     [("en", "against our advice"), ("ja", "を採用するが、本書では推奨しない")],

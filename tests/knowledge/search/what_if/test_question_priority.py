@@ -45,7 +45,7 @@ from tests.support.random_designs import random_design
 from tools.verify_rules.rule_base_snapshot import in_place, present
 from tools.verify_rules.run import designs_shown
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 AS_OF = "2026-11-23"
@@ -182,7 +182,7 @@ def test_the_target_release_is_not_called_needless():
     assert "upgrade_to" not in {each.point.question for each in found.needless}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_no_answer_to_what_is_needless_turns_a_choice(group: int, full: bool) -> None:
     designs = 250 if full else 8
@@ -242,7 +242,7 @@ def asked_to_the_end(design: Design, source: random.Random) -> tuple[Design, int
     return design, asked
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_when_the_asking_is_over_no_answer_turns_a_choice(group: int, full: bool) -> None:
     designs = 60 if full else 3
@@ -315,7 +315,7 @@ def asks(design: Design, question: str) -> bool:
     return question in {item.point.question for item in found_for(design).asked}
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("question", [HOUSE_RULE, "second_copy.site", "survive.site"])
 def test_what_turns_a_choice_by_itself_is_worth_asking(question: str) -> None:
     """The first two are never unknown in a file, and yet they may be unanswered."""
@@ -414,7 +414,7 @@ def test_an_answer_that_others_may_set_aside_counts_as_open_and_is_not_asked_aga
     assert "deployment" not in by_question((*found.asked, *found.later, *found.needless))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_is_said_with_the_design_before_is_what_is_said_afresh() -> None:
     source = random.Random(7)
     for seed in range(6):
@@ -445,7 +445,7 @@ def test_the_order_of_sites_and_workloads_changes_nothing(full: bool) -> None:
         )
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 def test_what_an_answer_is_worth_is_the_average_over_its_values(full: bool) -> None:
     """Against a count by hand of what each value leaves undetermined."""
     for seed in (4, 1, 9) if full else (4,):

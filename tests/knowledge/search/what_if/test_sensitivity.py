@@ -24,7 +24,7 @@ workloads:
 """
 
 
-@pytest.mark.sweep_repeats
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["2025", "2016"])
 def test_replacement_hosts_are_converged_on_any_release_that_has_set(target):
     advice = advise(parse(REPLACED_HOSTS % target).design, "2027-01-03")

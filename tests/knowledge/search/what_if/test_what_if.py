@@ -38,7 +38,7 @@ from tests.support.long_proofs import FULL, groups
 from tests.support.random_designs import CARRIED_BY, random_design
 from tests.support.random_designs import values_of as possible_values
 
-pytestmark = pytest.mark.sweep
+pytestmark = pytest.mark.slow
 
 
 AS_OF = "2026-11-23"
@@ -133,7 +133,7 @@ def telling(trials: Trials, decision: DecisionTaken, source: random.Random) -> l
     return list(dict.fromkeys([*few(relevant, source, first), source.choice(points)]))
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_what_is_proposed_lifts_and_nothing_smaller_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()
@@ -184,7 +184,7 @@ def differing(
                     yield f"{where}: {change} lifts too"
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_where_nothing_helps_no_change_of_one_or_two_answers_does(group: int) -> None:
     """Here all that an architect can change may be changed, as in an inquiry."""
@@ -209,7 +209,7 @@ def test_where_nothing_helps_no_change_of_one_or_two_answers_does(group: int) ->
     assert seen["not known"] > 0
 
 
-@pytest.mark.long_sweep
+@pytest.mark.release
 @pytest.mark.parametrize("group", groups(GROUPS))
 def test_each_flip_flips_and_none_is_missing(group: int) -> None:
     seen: Counter[str] = Counter()
@@ -314,7 +314,7 @@ def advice() -> Advice:
     return advise(designed("fci-on-vhd-set-2019"), AS_OF)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_inquiries_say_what_the_searches_say(advice: Advice) -> None:
     asked, trials = what_if_searches_of(advice), Trials(advice)
     every = asked.decisive_answers_by_decision()
@@ -346,7 +346,7 @@ def test_inquiries_say_what_the_searches_say(advice: Advice) -> None:
     )
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_ways_out_are_the_smallest_lifts(advice: Advice) -> None:
     asked = what_if_searches_of(advice)
     for option in lost(fci := advice.decision("guest_storage", "SQL")):
@@ -425,7 +425,7 @@ def test_each_way_out_leads_out() -> None:
         assert then.decision("guest_layer", "ORDERS").option("guest-cluster").low == "discouraged"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_of_workloads_alike_the_first_is_told_and_each_can_be_asked_about() -> None:
     design = random_design(3, workloads=1)
     (one,) = design.workloads
@@ -452,7 +452,7 @@ def told(flip: Flip, renamed: Mapping[str, str]) -> tuple[object, ...]:
     return flip.point.entity, names, flip.point.question, flip.status, *flip.outcomes.items()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_threads_that_ask_at_once_get_the_same(advice: Advice) -> None:
     begin = Barrier(4)
 

@@ -27,7 +27,6 @@ from knowledge.search.proposals.variants import recommended
 from tests.support.inputs.edited_workbook import EditedWorkbook
 from tests.support.outputs.stored_keys import value_keys
 from tests.support.released_files import with_version
-from tests.support.screens.screen_driver import intact_draft
 
 RELEASED = Path(__file__).parent
 AS_OF = "2026-12-28"
@@ -97,10 +96,6 @@ def test_the_design_opens_whole_and_is_written_unchanged():
     assert write(loaded.design) == with_version(stored("signed.yaml"))
 
 
-def test_the_draft_holds_the_design_with_its_signature():
-    assert intact_draft(stored("draft.json")) == parse(stored("signed.yaml")).design
-
-
 def test_every_line_of_the_signed_order_list_is_understood():
     (signature,) = parse(stored("signed.yaml")).design.signed
     assert (signature.name, signature.signer, signature.date) == ("1.0", "Sato", AS_OF)
@@ -109,7 +104,7 @@ def test_every_line_of_the_signed_order_list_is_understood():
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_the_untouched_design_has_the_answers_and_the_order_that_were_signed():
     since = changes_since_signing(advice(), AS_OF)
     assert not since.answers
@@ -118,7 +113,7 @@ def test_the_untouched_design_has_the_answers_and_the_order_that_were_signed():
     assert [key for key, _, now in since.reassessed if not now] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_an_answer_that_changed_since_the_signature_is_named():
     design = design_with_changes(
         parse(stored("signed.yaml")).design, changes_at_site("Main", {"growth_percent": 25})

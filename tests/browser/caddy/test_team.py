@@ -15,8 +15,7 @@ from tests.support.browser.kept_browser import shows, takes_clicks
 from tests.support.paths import ROOT
 
 pytestmark = [
-    pytest.mark.browser,
-    pytest.mark.slow,
+    pytest.mark.release,
     pytest.mark.skipif(not shutil.which("caddy"), reason="needs Caddy; run `bash .ci/full team`"),
 ]
 HOSTS = by_id("site")["host_count"].title["en"]
