@@ -72,7 +72,7 @@ TURNS = [
     for turn, start in enumerate(BATCHES)
     for place, language in enumerate(LANGUAGES)
 ]
-"""Every name in one language, and in the other in the slow suite."""
+"""Every name in one language, and in the other before a release."""
 IN_TURN = pytest.mark.parametrize(("start", "language"), TURNS)
 READER = MarkdownIt("gfm-like", {"linkify": True})
 DEVICES = re.compile(r"(?i)(con|prn|aux|nul|com\d|lpt\d)(\..*)?")

@@ -7,6 +7,7 @@ import pytest
 from facts.design_file import parse
 from hyperv_ha_advisor import assess, choose, report
 from tests.support.jobs.choosing import ordered
+from tests.support.long_proofs import thinned
 from tests.support.outputs.rationale import chapter
 
 TWO_SITES = """
@@ -78,7 +79,7 @@ def test_another_method_for_the_same_replicas_needs_no_licence():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", thinned(range(3), 3))
 def test_a_choice_orders_the_rise_in_the_licences_that_a_site_needs(seed):
     """A site that owns no licences shows how many it needs in all."""
     apps = random.Random(seed).randint(1, 7)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from functools import cache
 from html import unescape
 from typing import Any
@@ -283,7 +283,7 @@ def uploaded(at: AppTest, content: bytes, name: str = "design.yaml") -> None:
     assert not at.exception
 
 
-def texts_on(at):
+def texts_on(at: AppTest) -> Iterator[str]:
     """Yield every text that the page shows or offers."""
     for node in at._tree:
         proto = getattr(node, "proto", None)
