@@ -347,6 +347,7 @@ def test_one_design_is_compared_with_what_would_become_of_it(
     assert "Architectures proposed: 1" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_a_design_is_signed_in_its_own_file_and_compared_with_that_later(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

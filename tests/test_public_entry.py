@@ -141,6 +141,7 @@ def test_save_writes_what_load_reads_and_keeps_a_copy_of_another_file(tmp_path):
     assert len([*tmp_path.iterdir()]) == 3
 
 
+@pytest.mark.slow
 def test_a_failed_save_leaves_the_old_file(tmp_path, monkeypatch):
     def full_disk(_):
         raise OSError("no space")

@@ -20,6 +20,7 @@ def quote(run, price, language="en"):
     return run("prices d.yaml q.xlsx")
 
 
+@pytest.mark.slow
 def test_prices_enter_the_design_and_its_comments_stay(run):
     path = Path("d.yaml")
     before = b"# mine\n" + path.read_bytes()
@@ -45,6 +46,7 @@ def test_bad_prices_in_a_design_file():
     assert [problem.code for problem in problems] == ["price-code", "price"]
 
 
+@pytest.mark.slow
 def test_the_parameter_sheet_shows_the_ordered_edition(run):
     Path("d.yaml").write_bytes(
         b"schema: 1\nsites: [{name: A, host_release: 2025, shared_storage: {iscsi: yes}}]\n"

@@ -55,6 +55,7 @@ def test_a_tier_with_vms_on_another_cluster_is_a_part():
         assert wording.band_label("names", LONG[:2], LONG[:2], homes).by_tier[-1] == expected
 
 
+@pytest.mark.slow
 @each("letters", range(2, 7))
 def test_both_ends_of_an_arrow_are_named_by_tier_or_neither_is(letters):
     """As the names grow, they first fit on both cards, then only on the wider one, then on none."""

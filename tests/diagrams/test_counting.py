@@ -2,6 +2,8 @@
 
 import random
 
+import pytest
+
 from diagrams.topology.diagram import Diagram
 from tests.support.each import each
 from tests.support.outputs.diagram_checks import assessed, check, words
@@ -32,6 +34,7 @@ def test_vms_without_a_system_are_counted_as_vms():
     check(picture.assessment)
 
 
+@pytest.mark.slow
 @each("listed", (2, 5, 12))
 def test_added_vms_are_counted_apart_from_the_listed_ones(listed):
     """An availability group needs a second server, which is in no inventory."""

@@ -160,6 +160,7 @@ def test_the_library_is_the_renderer_here() -> None:
     assert rendering.can_render_japanese_in_png() in (True, False)
 
 
+@pytest.mark.slow
 def test_the_first_drawing_of_a_process_prints_nothing_and_leaves_stderr_working():
     code = "from diagrams.rendering import render; render('digraph { a }', 'png'); exit('after')"
     done = subprocess.run(

@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 from diagrams.topology.content.merged_bands import band_groupings_from_fine_to_coarse
 from diagrams.topology.diagram import Diagram
 from knowledge.briefing.systems import replication_partner
@@ -126,6 +128,7 @@ workloads:
         assert blueprint.clusters[replication_partner(blueprint, added).cluster].site == first
 
 
+@pytest.mark.slow
 def test_the_arrow_to_an_added_controller_fits_on_a_full_page():
     """The cards of the two plants fill the height; the upper one has to begin at the top."""
     restore = "restore: {loss: 1 d, outage: 8 h, back_to: 30 d}"

@@ -65,6 +65,7 @@ def test_the_speed_of_a_fix_is_drawn() -> None:
     assert "Planned change: WAN link 50 → 200 Mbps" in drawn(after, "note")
 
 
+@pytest.mark.slow
 def test_a_signed_upgrade_is_drawn_at_the_signed_speed() -> None:
     # The file specifies 30 Mbps, and its signed order has 51.
     assessment = assess(released("signed-raised-link")).assessment

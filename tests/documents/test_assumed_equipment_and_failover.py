@@ -159,6 +159,7 @@ def test_a_repository_is_called_missing_only_if_none_is_ordered(workload, is_ord
     assert (BackupPart.REPOSITORY in unordered_backup_parts(advice)) != is_ordered
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("site", "is_omitted"),
     [("host_cores: 24", True), (EXISTING, False), ("vsphere: {leaving: yes}", False)],

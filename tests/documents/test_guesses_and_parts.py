@@ -76,6 +76,7 @@ def test_keeping_no_data_is_an_assumption_unless_it_is_stated(stated, count):
     assert len(assumed(text, "are stateless")) == count
 
 
+@pytest.mark.slow
 def test_correcting_one_size_leaves_the_others_typical():
     place = Place("workload", ("File server",))
     design = with_new_workload_for_product(blank_design("en"), "file-server", "en")

@@ -79,6 +79,7 @@ def test_an_existing_site_is_not_built_again_but_gets_its_replication():
     assert re.findall(r"\d\. (.*): Install Windows", plan) == ["DR"]
 
 
+@pytest.mark.slow
 def test_sheet_values_and_runbook_name_the_same_host(advice):
     rows = cells_of(parameter_sheet_xlsx(advice, "en"))["VMs by host"]
     assert [int(row[4]) for row in rows if "Total of the host" in row] == [4 * 16, 4 * 16]
@@ -107,6 +108,7 @@ def test_memory_outranks_an_even_spread():
     assert large not in small
 
 
+@pytest.mark.slow
 def test_the_dag_has_its_name_and_alternate_witness(advice):
     entries = {("guest-name", "Post", "dag"): "DAG7", ("guest-witness", "Post", "alternate"): "W2"}
     parameters = read_filled(advice, entries)

@@ -59,17 +59,20 @@ def test_a_controller_in_azure_is_repaired_before_other_systems_fail_over(langua
     assert_first_mentions_in_order(text, "dcdiag", "SYSVOL", FOREST_GUIDE, "### 2.1")
 
 
+@pytest.mark.slow
 def test_so_is_a_controller_from_hyper_v_replica_but_not_a_running_one():
     wish = "name: AD, wishes: {second_copy: hyper-v-replica},"
     assert "SYSVOL" in chapter(proposed("failback-order", "name: AD,", wish), 2)
     assert "SYSVOL" not in chapter(proposed("failback-order"), 2)
 
 
+@pytest.mark.slow
 def test_a_controller_that_runs_in_azure_is_checked_first():
     running = proposed("azure-controller", "azure_mbps", "controller: yes, azure_mbps")
     assert_first_mentions_in_order(chapter(running, 2), "in Azure is already running", "### 2.1")
 
 
+@pytest.mark.slow
 def test_azure_gets_one_vault_and_its_dns_before_replication():
     plan = plan_of(proposed("azure-controller"))
     assert plan.count("Create a vault") == 1

@@ -94,6 +94,7 @@ def test_fragments_of_an_id_hint_at_nothing(run):
     )
 
 
+@pytest.mark.slow
 def test_the_platforms_own_machines_are_left_out_and_named(run):
     design, summary = run(LISTS / "platform-machines.csv")
     ((name, machine),) = machines(design).items()
@@ -243,6 +244,7 @@ def test_only_the_hosts_of_the_platform_are_no_vms(run):
     assert {*machines(design)} == {"WEB01", "DB01", "MON01"}
 
 
+@pytest.mark.slow
 def test_the_table_of_systems_names_a_split_system_once(run):
     design, _ = run(PLATFORM_LEDGER, language="ja")
     assert "| 3 | 受発注 (2 台)、仮想基盤 |" in report(advise(design, "2026-12-28"), "ja")

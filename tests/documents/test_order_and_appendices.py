@@ -73,6 +73,7 @@ def test_the_space_to_order_is_that_of_the_order_list():
     assert f"{swindon.removesuffix(' (to order)')} at Swindon" in ordered["Where"]
 
 
+@pytest.mark.slow
 def test_the_licences_of_the_appendix_add_up_to_the_order_list():
     for edition in ("Datacenter", "Standard"):
         counts = (

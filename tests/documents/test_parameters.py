@@ -212,6 +212,7 @@ def test_entries_that_cannot_work_are_named_and_stop_their_step(changes, cell, r
     assert to_fill_in(sites_of(build_plan_files(advice, "en", result)))
 
 
+@pytest.mark.slow
 def test_two_clusters_may_share_a_witness_share_but_not_a_witness_disk():
     (problem,) = read_filled(design_advice("replica"), {"witness": "lun99"}).problems
     assert "already taken" in problem

@@ -56,6 +56,7 @@ def test_the_opening_says_what_cannot_or_should_not_be_built(name, statement):
     assert statement in opening(name)
 
 
+@pytest.mark.slow
 def test_a_design_that_is_met_has_no_plan():
     assert "advise against" not in opening("two-layers-needed")
     assert "Findings" not in summary_chapter("two-layers-needed")

@@ -47,6 +47,7 @@ def edited(name, old, new):
     return plain(report(recommended(parse(text.replace(old, new)).design, DATE), "en"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "language", "row"),
     [
@@ -60,10 +61,12 @@ def test_each_tier_stands_beside_its_targets(name, language, row):
     assert row in document(name, language)
 
 
+@pytest.mark.slow
 def test_a_target_does_not_break_across_lines():
     assert "| RTO\u00a030\u00a0min | Not set |" in report(advice_on("small"), "en")
 
 
+@pytest.mark.slow
 def test_added_vms_are_counted_by_site():
     assert (
         "we add 5 VMs: one each for Case database and Exchange at Bristol, and one each for "
@@ -114,6 +117,7 @@ def test_both_views_and_the_dag_are_in_the_section_on_two_layers():
         assert fact in section.partition("### 3.4")[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["small", "guest-cluster", "open-check", "half-decided-check"])
 def test_every_design_says_that_only_a_backup_brings_data_back(name):
     assert "**Backup.** Only a backup brings back deleted" in chapter(name)
@@ -185,6 +189,7 @@ def test_a_domain_controller_at_another_site_is_not_placed_at_the_recovery_site(
     assert row.endswith("| No replica; a domain controller runs at another site |")
 
 
+@pytest.mark.slow
 def test_licences_and_best_cases_are_in_the_appendix():
     text = plain(appendices(advice_on("guest-cluster"), "en")["options"])
     assert "| One standalone host | Standard 464 |" in text
@@ -192,12 +197,14 @@ def test_licences_and_best_cases_are_in_the_appendix():
     assert "would need the Enterprise edition" in text
 
 
+@pytest.mark.slow
 def test_a_name_full_of_markup_stays_text():
     text = edited("open-check", "Colo", "Co*l_o*")
     assert "Replication to Co\\*l" in text
     assert "Co*l_o*" not in re.search(r"^## 3\..*?(?=^## 4\.)", text, re.DOTALL | re.MULTILINE)[0]
 
 
+@pytest.mark.slow
 def test_a_dhcp_server_with_a_target_is_not_said_to_have_none():
     text = plain(report(advice_on("azure-and-dhcp"), "en"))
     assert "DHCP need not be recovered, because Azure assigns the addresses" in text

@@ -77,6 +77,7 @@ def under(advice, number):
     return details_of(advice).split(f"No. {number}: ")[1].split("\n#")[0]
 
 
+@pytest.mark.slow
 def test_an_open_health_check_has_every_number_in_one_table():
     rows = rows_of(advice_of(DEPOT))
     assert [*rows] == ["1", "2", "3", "4", "5", "6", "7, 8"]
@@ -112,6 +113,7 @@ def test_japanese_says_the_same():
     assert "- **推奨: 回線を 100 Mbps に増速する。**" in details_of(advice, "ja")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "english", "japanese"),
     [
@@ -139,15 +141,18 @@ def test_a_decided_fix_keeps_its_alternatives_and_a_declined_one_our_advice():
     assert "Not chosen, although we recommend it: upgrade the link to 100 Mbps." in declined
 
 
+@pytest.mark.slow
 def test_the_reason_of_a_missed_target_is_told():
     assert "An operator has to force quorum" in under(advice_of(FORCED_QUORUM), 1)
     assert "クォーラムを強制" in details_of(advice_of(FORCED_QUORUM), "ja")
 
 
+@pytest.mark.slow
 def test_an_unknown_requirement_is_told_under_the_missing_answer():
     assert "The release of the product is not specified." in under(advice_of(EXCHANGE), 2)
 
 
+@pytest.mark.slow
 def test_a_refusal_keeps_its_reason_and_source_in_its_row():
     assert "snapshots of Exchange VMs \\[1\\]." in rows_of(advice_of(EXCHANGE))["1"][0]
     issue = rows_of(advice_of(OLD_HOSTS))["1"][0]
@@ -155,6 +160,7 @@ def test_a_refusal_keeps_its_reason_and_source_in_its_row():
     assert "\\[1\\]" in issue
 
 
+@pytest.mark.slow
 def test_a_guest_cluster_has_both_views_whatever_is_decided():
     for steps in ((), (("combined-clustering", "two-layers"),)):
         issue, recommendation, decision = rows_of(advice_of(TWO_LAYERS, *steps))["1"]
@@ -165,12 +171,14 @@ def test_a_guest_cluster_has_both_views_whatever_is_decided():
     assert "both may react to one failure" in under(advice_of(TWO_LAYERS, *steps), 1)
 
 
+@pytest.mark.slow
 def test_an_option_that_the_facts_rule_out_is_left_out():
     option = "use an existing off-site backup"
     assert option in details_of(advice_of(ONE_SITE % ""))
     assert option not in details_of(advice_of(ONE_SITE % ", offsite: {backup: no}"))
 
 
+@pytest.mark.slow
 def test_a_name_full_of_markup_stays_text():
     advice = advice_of(FORCED_QUORUM.replace("Bookings", '"**B** <i>{x}"'))
     for language in LANGUAGES:
@@ -179,6 +187,7 @@ def test_a_name_full_of_markup_stays_text():
         assert "<i>" not in text
 
 
+@pytest.mark.slow
 def test_a_signed_version_marks_what_was_raised_since():
     design = approved(advice_of(ONE_SITE % ""), "1.0", "2027-01-04")
     (signature,) = design.signed
@@ -188,6 +197,7 @@ def test_a_signed_version_marks_what_was_raised_since():
     assert "raised since the approval" in rows["1"][2]
 
 
+@pytest.mark.slow
 def test_no_cell_is_cut_and_no_other_table_of_decisions_is_left():
     text = report(advice_of(DEPOT), "en")
     assert text.count("| Our recommendation |") == 1
@@ -200,6 +210,7 @@ def test_the_slides_get_the_same_cells_as_plain_text():
     assert table.plain_cells(table.rows[0])[1:] == rows_of(advice_of(DEPOT))["1"]
 
 
+@pytest.mark.slow
 def test_every_topic_and_standing_has_its_words():
     keys = {
         f"findings.standing.{standing}"

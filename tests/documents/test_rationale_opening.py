@@ -81,6 +81,7 @@ def depot(*choices):
     return design
 
 
+@pytest.mark.slow
 def test_a_health_check_has_its_own_title_and_judges_the_existing_platform():
     english, japanese = (page(depot(), language) for language in ("en", "ja"))
     assert english.splitlines()[0].endswith(": Availability assessment for Hyper-V")
@@ -97,6 +98,7 @@ def test_a_health_check_has_its_own_title_and_judges_the_existing_platform():
     ) in japanese
 
 
+@pytest.mark.slow
 def test_an_open_health_check_has_one_list_for_the_recommendations():
     assert (
         "### To buy, if the open recommendations are agreed\n\n"
@@ -106,6 +108,7 @@ def test_an_open_health_check_has_one_list_for_the_recommendations():
     ) in page(depot())
 
 
+@pytest.mark.slow
 def test_today_does_not_change_when_a_fix_is_agreed():
     before, after = page(depot()), page(depot("cure"))
     systems = "Print, Reporting and Terminal | Must recover (assumed)"
@@ -119,6 +122,7 @@ def test_today_does_not_change_when_a_fix_is_agreed():
     assert "Physical topology with" not in before
 
 
+@pytest.mark.slow
 def test_a_partly_decided_health_check_says_so_and_has_two_lists():
     assert result(depot("cure"))[-1] == (
         "No. 1 is agreed and No. 2 to 4 are open; "
@@ -130,6 +134,7 @@ def test_a_partly_decided_health_check_says_so_and_has_two_lists():
     assert "Memory for 3 hosts" not in still_open
 
 
+@pytest.mark.slow
 def test_agreed_changes_are_not_yet_made():
     design = design_with_plan(advised(depot()))
     assert result(design) == [
@@ -142,6 +147,7 @@ def test_agreed_changes_are_not_yet_made():
     assert today == "現状では、一部の要件を満たしていない。"
 
 
+@pytest.mark.slow
 def test_an_accepted_miss_stays_a_miss():
     headline, others = result(depot("cure", "cure", "accept", "cure"))
     assert headline == (
@@ -165,6 +171,7 @@ def test_a_platform_that_suffices_today_does_not_wait_for_its_planned_change():
     assert headline.startswith("The existing platform meets all specified requirements, provided")
 
 
+@pytest.mark.slow
 def test_a_new_design_has_no_today_and_its_parts_come_in_their_order():
     text = page(parse(NEW % "Orders").design)
     assert text.startswith("# Renewal: High-availability design for Hyper-V")
@@ -185,12 +192,14 @@ def test_a_new_design_has_no_today_and_its_parts_come_in_their_order():
     assert "RTO\xa04\xa0h, RPO\xa01\xa0h" in text
 
 
+@pytest.mark.slow
 def test_only_the_vms_of_the_cluster_keep_running_during_maintenance():
     text = page(parse(NEW % "Orders").design)
     assert "All VMs at Main keep running while a host is in maintenance" in text
     assert "All VMs keep running" not in text
 
 
+@pytest.mark.slow
 def test_a_stateless_system_shares_the_row_and_the_data_loss_of_the_replicas():
     text = page(parse(NEW % "Orders").design)
     loss_of_site = text[text.index("**Loss of Main**") - 2 :]
@@ -198,6 +207,7 @@ def test_a_stateless_system_shares_the_row_and_the_data_loss_of_the_replicas():
     assert row[2:5] == ["Manual failover to the replica", "1 h", "10 min"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_a_name_full_of_markup_stays_text(language):
     text = page(parse(NEW % "*a* | <b> {x}").design, language).split("```")[-1]
@@ -205,6 +215,7 @@ def test_a_name_full_of_markup_stays_text(language):
     assert "<b>" not in text
 
 
+@pytest.mark.slow
 def test_a_recovery_site_that_is_still_to_be_built_recovers_nothing_today():
     text = page(stored("tests/documents/change_designs/new-recovery-site.yaml"))
     assert "High-availability design for Hyper-V" in text.splitlines()[0]
@@ -213,6 +224,7 @@ def test_a_recovery_site_that_is_still_to_be_built_recovers_nothing_today():
     assert not any("failover" in row.split(" | ")[3] for row in rows)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("stem", "rule", "is_kept_once_agreed"),
     [

@@ -65,6 +65,7 @@ def test_a_design_without_vms_does_not_claim_to_be_free_of_risk(language):
     assert phrase("limits.other-events", language) in section(text, "risks", language)
 
 
+@pytest.mark.slow
 def test_a_health_check_describes_today_and_then_the_state_with_the_changes():
     told = effects(rationale(DEPOT))
 
@@ -76,6 +77,7 @@ def test_a_health_check_describes_today_and_then_the_state_with_the_changes():
     assert "ERP" not in told["Depot is lost"]  # it has a target, and a finding tells its miss
 
 
+@pytest.mark.slow
 def test_an_agreed_change_is_not_counted_as_made():
     text = section(rationale("released/1.11/replica-and-disk.applied.signed.yaml"), "risks")
 
@@ -84,6 +86,7 @@ def test_an_agreed_change_is_not_counted_as_made():
     assert "画像参照 can be recovered at 分院" in later
 
 
+@pytest.mark.slow
 def test_a_risk_that_a_planned_change_brings_is_not_told_as_one_of_today():
     text = section(rationale("documents/change_designs/upgrade.yaml"), "risks")
 
@@ -91,6 +94,7 @@ def test_a_risk_that_a_planned_change_brings_is_not_told_as_one_of_today():
     assert risk["What can happen"].endswith("With the planned changes, this becomes a risk.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "facts"),
     [
@@ -159,6 +163,7 @@ def test_a_name_full_of_markup_stays_text(language):
     assert shown_text(text).count(name) >= 3  # the storage, the site, and the second host
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_methods_of_the_move_account_for_all_vms(language):
     text = report(proposed(LEAVING), language)
@@ -169,6 +174,7 @@ def test_the_methods_of_the_move_account_for_all_vms(language):
     assert others[1].startswith(phrase("leaving.way.not-stated", language))
 
 
+@pytest.mark.slow
 def test_summary_gives_the_downtime_of_the_largest_vm_that_is_converted():
     text = chapter(report(proposed(LEAVING), "en"), "Summary").replace("\xa0", " ")
 
@@ -177,6 +183,7 @@ def test_summary_gives_the_downtime_of_the_largest_vm_that_is_converted():
     assert "if the disks of the largest (800 GB) are full, it is about 3 h at 1,000 Mbps" in text
 
 
+@pytest.mark.slow
 def test_summary_says_that_a_measured_size_is_the_space_in_use():
     text = rationale("../examples/sized-vmware-exit-2025.yaml")
 
@@ -195,6 +202,7 @@ def test_the_list_of_sources_says_what_the_wiki_page_is(language, remark):
     assert "Windows Server 2012" in line
 
 
+@pytest.mark.slow
 def test_the_wiki_page_has_no_other_name():
     others = ("community guide", "community wiki", "コミュニティ")
     texts = {key: " ".join(entry.values()) for key, entry in wording_catalogue().items()}

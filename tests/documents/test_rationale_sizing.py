@@ -58,6 +58,7 @@ def capacity(text, resource):
     return [list(row.values()) for row in table if row["Resource"].startswith(resource)]
 
 
+@pytest.mark.slow
 def test_only_reported_settings_are_marked_as_existing():
     text = report(advised(SHORT), "en")
     assert "only the values marked *existing* were reported to us" in text
@@ -70,6 +71,7 @@ def test_only_reported_settings_are_marked_as_existing():
     assert "the reported daily change of 4 % of the data" in text
 
 
+@pytest.mark.slow
 def test_a_new_design_has_no_marks_and_no_today():
     text = report(advised(design([NEW], SYSTEMS[1:])), "en")
     assert "*existing*" not in text
@@ -78,6 +80,7 @@ def test_a_new_design_has_no_marks_and_no_today():
     assert "Cables, racks, power, a UPS, boot drives" in chapter(text, "Order list")
 
 
+@pytest.mark.slow
 def test_an_assumed_daily_change_is_called_assumed():
     depot = {key: value for key, value in DEPOT.items() if key != "daily_change_percent"}
     text = report(advised(design([depot, COLO], SYSTEMS)), "en")
@@ -101,6 +104,7 @@ def test_the_japanese_tables_have_the_same_states():
     assert "| 増設メモリ | ホストあたり 128 GB から 192 GB へ | Depot | 2 台分 | 未決 |" in text
 
 
+@pytest.mark.slow
 def test_today_stays_as_it_is_when_the_change_is_agreed():
     result = assess(advised(SHORT).design, as_of=AS_OF)
     decisions = result.to_dict()["customer_decisions"]
@@ -122,6 +126,7 @@ def test_a_typed_plan_is_neither_today_nor_agreed():
     assert "| 2 hosts | Planned |" in text
 
 
+@pytest.mark.slow
 def test_only_the_existing_site_has_a_today():
     colo = {"name": "Colo", "role": "dr", "host_release": 2022, "local_controller": "outside"}
     text = report(advised(design([DEPOT | {"host_installed_memory": 256}, colo], SYSTEMS)), "en")
@@ -131,6 +136,7 @@ def test_only_the_existing_site_has_a_today():
     assert capacity(text, "WAN bandwidth")[0][3] == "–"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("largest", "is_explained"), [(200, True), (16, False)])
 def test_a_large_vm_explains_the_size_of_the_memory(largest, is_explained):
     systems = [system("Ledger", largest), *(system(f"App {n}", 16) for n in range(8))]
@@ -141,6 +147,7 @@ def test_a_large_vm_explains_the_size_of_the_memory(largest, is_explained):
         assert "needs 264 GB for VMs, although 164 GB would be enough" in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_assurance", [True, False])
 def test_a_recovery_host_without_a_licence_has_its_reason(has_assurance):
     colo = {"name": "Colo", "role": "dr", "host_count": 1, "local_controller": "outside"}
@@ -152,6 +159,7 @@ def test_a_recovery_host_without_a_licence_has_its_reason(has_assurance):
     assert ("only around a disaster and for brief tests" in text) == has_assurance
 
 
+@pytest.mark.slow
 def test_the_appendix_counts_sql_server_without_software_assurance():
     database = system("Ledger", 32, product="sql-server", sql_edition="standard")
     advice = advised(design([NEW | {"host_count": 2, "host_cores": 16}], [database]))
@@ -166,12 +174,14 @@ def test_licences_for_an_added_host_are_not_said_to_cover_all_hosts():
     assert "| Core licence, in addition to the existing licences | 16 |" in text
 
 
+@pytest.mark.slow
 def test_open_items_are_not_covered_by_an_approval():
     advice = assess(signed_and_reopened(advised(SHORT)), as_of=AS_OF).advice
     assert "| 2 hosts | Open, not covered by this approval |" in report(advice, "en")
     assert "| 2 台分 | 未決 (承認範囲外) |" in report(advice, "ja")
 
 
+@pytest.mark.slow
 def test_the_saving_of_sizing_by_used_space_stays_in_the_chapter():
     listed = "name,processors,memory_gb,disk_gb,used_gb\nfiles01,4,16,4000,1000\n"
     files = system("Files", 16, disk_gb=4000, machines=listed)

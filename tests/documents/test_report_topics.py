@@ -174,6 +174,7 @@ def test_only_a_clustered_site_gets_a_broker():
     assert "port 80" in authentication["Why"]
 
 
+@pytest.mark.slow
 def test_an_upgrade_has_its_path_and_cited_conditions():
     site = "host_release: 2008R2, host_count: 3, shared_storage: {iscsi: yes}, standing: yes"
     text = report(advised(SITE % f"{site}, upgrade_to: 2025" + WORKLOAD), "en")

@@ -40,6 +40,7 @@ def test_the_move_is_planned_only_where_there_is_one_and_counts_machines(languag
     assert re.findall(r"(?m)^(\d)\. ", text) == ["1", "2", "3", "4"]
 
 
+@pytest.mark.slow
 def test_the_chapter_counts_the_waves_and_an_appendix_lists_them():
     advice = advised(LEAVING)
     ((site),) = vsphere_migrations(advice)

@@ -281,6 +281,7 @@ def test_renaming_a_system_on_which_another_depends_keeps_the_approval():
     assert changes.is_approved(context_of(renamed(two_sites(), "workload", ("Apps", "Tills"))))
 
 
+@pytest.mark.slow
 def test_a_name_that_is_used_again_hides_no_added_or_removed_system():
     def compared(own):
         return changes_since_signing(recommended(own, TODAY), TODAY).answers
@@ -294,6 +295,7 @@ def test_a_name_that_is_used_again_hides_no_added_or_removed_system():
     assert len(compared(shrunk).removed) == 1
 
 
+@pytest.mark.slow
 def test_newer_knowledge_is_compared_with_what_was_signed():
     (version,) = first().signed
     ordered = tuple(

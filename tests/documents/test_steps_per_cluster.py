@@ -77,6 +77,7 @@ def test_guest_luns_leave_the_array_before_the_csvs_but_files_do_not(storage, le
     assert "1128" not in str(cells_of(parameter_sheet_xlsx(with_fci(storage), "ja")))
 
 
+@pytest.mark.slow
 def test_an_unknown_size_is_entered_in_the_sheet():
     assert built(with_fci(disk=""), {"guest-size": "4000"})["CapacityGB"] == 3000
 

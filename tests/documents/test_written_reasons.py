@@ -76,6 +76,7 @@ def test_a_missing_answer_and_our_own_arithmetic_carry_no_footnote():
     assert any("Support" in cell and "of DB [" in cell for cell in issues)
 
 
+@pytest.mark.slow
 def test_the_end_of_support_of_a_guest_cites_the_lifecycle_of_its_release():
     advice = advised(
         SITE % "host_release: 2012R2, host_count: 2, shared_storage: {iscsi: yes}"

@@ -37,6 +37,7 @@ def is_key(referent):
     return isinstance(referent, str | tuple | dict)
 
 
+@pytest.mark.slow
 def test_a_cache_is_emptied_even_if_the_work_fails(monkeypatch):
     module = sys.modules[__name__]
     monkeypatch.setattr(module, "kept", lru_cache(2)(str.upper), raising=False)
@@ -47,6 +48,7 @@ def test_a_cache_is_emptied_even_if_the_work_fails(monkeypatch):
     assert [name.rpartition(".")[2] for name in caches_holding(word)] == ["upper"]
 
 
+@pytest.mark.slow
 def test_no_cache_holds_a_cell_after_an_inventory_is_read_and_made_a_design():
     inventory = read([("vms.csv", LIST)])
     assert inventory.machines

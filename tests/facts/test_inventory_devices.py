@@ -219,6 +219,7 @@ def test_the_default_data_centre_of_a_lone_esxi_host_is_no_site():
     assert designed(listed(["Datacenter"], ["APP01", "ha-datacenter"])).sites[0].name == "Main site"
 
 
+@pytest.mark.slow
 def test_a_column_that_leaves_physical_servers_out_counts_as_read():
     found = read_text("Name,vCPU,Memory (GB),Server type\nA,2,8,Virtual\nB,2,8,Physical")
     assert (len(found.machines), found.lists[0].ignored) == (1, ())

@@ -65,6 +65,7 @@ def test_other_counts_stay_whole():
         parse_answer_text(by_id("site")["host_count"], "2.5")
 
 
+@pytest.mark.slow
 def test_the_file_and_its_schema_keep_the_decimal():
     design = design_with(2.5, 0.5)
     assert "daily_change_percent: 2.5\n" in write(design)

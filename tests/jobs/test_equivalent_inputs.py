@@ -145,6 +145,7 @@ def test_every_way_of_stating_a_situation_gives_the_same_true_result(situation, 
         assert not [holds.__name__ for holds in TRUTHS[situation] if not holds(outcome)], way
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("target", "is_teamed_by_lbfo"), [("2019", True), ("2025", False)])
 def test_the_scripts_expect_no_nic_team_that_the_upgrade_removes(target, is_teamed_by_lbfo):
     """From Windows Server 2022, a virtual switch needs SET. A team beside the switch may stay."""

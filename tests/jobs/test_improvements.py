@@ -144,6 +144,7 @@ def test_no_row_unless_the_user_has_said_so_of_an_existing_site(design):
     assert assess(design).to_dict()["improvements"] is None
 
 
+@pytest.mark.slow
 def test_denying_the_presumed_witness_leads_to_the_row():
     design = office(wishes="{network_pattern: converged}")
     asked = (entry["id"] for entry in assess(design).to_dict()["customer_decisions"])

@@ -52,6 +52,7 @@ def numbers_and_topics(advice):
     return [(row.number, row.decision.topic) for row in numbered_decisions(advice)]
 
 
+@pytest.mark.slow
 def test_a_short_meeting_keeps_what_was_decided():
     meeting = Meeting(design("witness-and-memory"))
     meeting.decline(witness := number_of(meeting, "witness"))

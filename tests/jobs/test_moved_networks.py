@@ -53,6 +53,7 @@ def test_networks_that_keep_their_ports_are_not_said_to_move():
     assert "no ports of its own" not in report(assess(design))
 
 
+@pytest.mark.slow
 def test_a_change_that_the_user_has_planned_replaces_the_network_too():
     assert_no_rejected_wish(
         site_with("management", planned="{networks: {management: {redundancy: set}}}")

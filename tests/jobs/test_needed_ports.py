@@ -71,6 +71,7 @@ def test_the_hosts_get_the_ports_that_the_final_design_uses(kinds, ports, speed)
         assert not [row for row in rows if "too-few-adapters" in row.decision.topic]
 
 
+@pytest.mark.slow
 def test_one_row_moves_the_network_and_the_other_only_adds_the_switch():
     design = site_with(["management"], 4)
     for state in (design, with_fixes(design), with_paths(design)):

@@ -88,6 +88,7 @@ def test_windows_licences_follow_from_the_edition_that_suits_today(workloads, si
     assert order_and_questions(*workloads, site=ON_ISCSI | site) == (ordered, asked)
 
 
+@pytest.mark.slow
 def test_a_controller_that_replaces_one_that_is_off_takes_no_further_licence():
     design = load(ROOT / "tests/support/designs/existing/controller-off.yaml")
     result = assess(after_choice(design, "missed", "cure"))

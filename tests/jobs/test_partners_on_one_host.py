@@ -76,6 +76,7 @@ def test_controllers_of_two_workloads_are_moved_in_one_step():
     assert steps(before) == [{("A", "partner_hosts"), ("B", "partner_hosts")}]
 
 
+@pytest.mark.slow
 def test_on_a_single_host_the_move_comes_only_with_a_second_host():
     result = assess(design_of(STANDALONE | {"host_count": 1}, system("DHCP", DHCP, "hv1", "hv1")))
     assert not result.assessment.status.is_met

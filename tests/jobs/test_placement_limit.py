@@ -64,6 +64,7 @@ def test_one_large_vm_gets_more_memory_and_not_seventeen_hosts():
     assert "would carry the total load" not in report(after, "en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sold", [[512], [512, 1024]])
 def test_hosts_are_added_only_if_no_larger_memory_is_sold_and_summary_says_why(sold):
     models = [{"name": "Rack", "sockets": 1, "cores_per_socket": [16], "memory_gb": sold}]

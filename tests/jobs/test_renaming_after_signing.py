@@ -94,5 +94,6 @@ def test_sites_that_exchange_their_names_keep_their_own_signed_hosts(design):
     assert site_as_last_signed(design, "Depot").answers["host_count"] == 3
 
 
+@pytest.mark.slow
 def test_an_unsigned_design_keeps_no_earlier_name(design):
     assert "Apps" not in write(renamed(replace(design, signed=()), "Apps", "Tills"))

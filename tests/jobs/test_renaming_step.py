@@ -158,6 +158,7 @@ def test_a_new_name_moves_no_vm_to_another_cluster(seed):
         assert clusters_of_vms(renamed) == clusters_of_vms(design)
 
 
+@pytest.mark.slow
 def test_a_refusal_stays_with_a_workload_that_has_the_name_of_a_site():
     design = design_with(
         {

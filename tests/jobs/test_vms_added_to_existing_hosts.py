@@ -48,6 +48,7 @@ def licences(design, site):
     return ordered(design, "windows-licence", site)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("apps", "edition", "cores"),
     [
@@ -63,6 +64,7 @@ def test_an_added_replica_gets_the_licences_that_its_host_lacks(apps, edition, c
     assert licences(with_replica_of_controller(design), "Branch") == cores
 
 
+@pytest.mark.slow
 def test_a_replica_that_we_recommend_is_not_presumed_to_run_today():
     design = two_sites()
     kinds = {each["kind"] for each in assess(design).to_dict()["plan"]["conditions"]}

@@ -78,6 +78,7 @@ def test_a_dozen_is_one_step_and_the_page_goes_to_the_first(language: str) -> No
     assert at.session_state["undo"][-1].design == before
 
 
+@pytest.mark.slow
 def test_another_one_comes_into_sight() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     at.button(key=f"{key_of_place(SQL)}\ncopy").click().run()

@@ -80,6 +80,7 @@ def test_an_import_marks_its_sites(button, ticked, standing):
     assert [site.answers.get("standing") for site in design_of(at).sites] == [standing] * 2
 
 
+@pytest.mark.slow
 def test_marking_a_site_makes_its_storage_unknown_and_can_be_taken_back():
     new = parse((DESIGN % "host_cores: 16").replace("standing: yes, ", "")).design
     at = opened("en", new, "fixed", answers=False)

@@ -189,6 +189,7 @@ def click(at, key: str) -> Review:
     return at.session_state["inventory"].review
 
 
+@pytest.mark.slow
 def test_advice_on_the_import_is_taken_with_one_click() -> None:
     at = importing(ANNOTATED)
     assert not click(at, "screens.question.migrate").inventory.machines[2].is_scope_undecided

@@ -60,6 +60,7 @@ def test_answers_change_what_is_built_and_can_be_taken_back():
     assert design_of(at) == design
 
 
+@pytest.mark.slow
 def test_a_branch_is_named_above_its_backup_and_keeps_the_vms_added_there():
     design = with_empty_branch_added(with_empty_branch_added(design_with(APP), "en"), "en")
     at = opened("en", design, "locations", answers=False)

@@ -70,6 +70,7 @@ def test_grave_findings_are_counted(language: str, counted: str, none: str) -> N
     assert section(calm, title).splitlines()[-1] == none
 
 
+@pytest.mark.slow
 def test_a_finding_about_many_is_told_once() -> None:
     names = [f"AD-{number}" for number in range(12)]
     single: dict[str, Value] = {

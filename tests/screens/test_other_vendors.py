@@ -1,5 +1,7 @@
 """Other vendors' products are stated in the step on what is fixed."""
 
+import pytest
+
 from facts.design_file import parse
 from tests.support.screens.screen_driver import design_of, opened
 
@@ -27,6 +29,7 @@ def test_choosing_a_system_states_the_copy_and_asks_for_its_interval():
     assert "second_copy.interval" in keys(at)
 
 
+@pytest.mark.slow
 def test_choosing_a_virtual_san_asks_for_its_figures():
     at = opened("en", parse(DESIGN).design, "fixed", answers=False)
     assert "virtual_san.memory" not in keys(at)

@@ -51,6 +51,7 @@ def test_an_english_page_says_what_streamlit_says_unless_that_misleads() -> None
     assert replaced == {wording_catalogue()[f"screens.built-in.{name}"]["en"] for name in INSTEAD}
 
 
+@pytest.mark.slow
 def test_a_switch_takes_every_text_along() -> None:
     """What stands on the page in one language is said in the other, and back again."""
     for text in set(dict(replacements_for_built_in_texts("ja")).values()) - {

@@ -86,6 +86,7 @@ def test_what_is_required_comes_first_and_in_turn() -> None:
     assert in_turn(blank, 3) == [("required", *entry) for entry in wanted]
 
 
+@pytest.mark.slow
 def test_what_is_worth_answering_comes_by_what_it_settles() -> None:
     """Workgroup hosts of 2022 without shared storage: no host cluster, whatever is said.
 

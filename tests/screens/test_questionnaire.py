@@ -215,6 +215,7 @@ def test_a_name_that_is_taken_is_refused(language: str, typed: str) -> None:
     assert [workload.name for workload in design_of(at).workloads] == ["SQL", "PRINT"]
 
 
+@pytest.mark.slow
 def test_renaming_a_site_takes_everything_along() -> None:
     at = opened("en", example("fci-on-vhd-set-2019"))
     answer(at, "site\nMain\nname", "Head office")

@@ -240,6 +240,7 @@ def test_the_groups_name_only_questions_that_exist_and_none_twice() -> None:
         assert set(named) <= {*by_id(entity), *(name.partition(".")[0] for name in by_id(entity))}
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("nothing_weighed")
 def test_only_the_group_that_was_opened_last_is_built() -> None:
     fields = {
@@ -254,6 +255,7 @@ def test_only_the_group_that_was_opened_last_is_built() -> None:
             assert [field for field in fields.values() if page.control(field)] == [wanted]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("nothing_weighed")
 def test_the_search_reaches_the_questions_of_all_closed_groups() -> None:
     def fields(at) -> set[str]:

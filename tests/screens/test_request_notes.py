@@ -26,6 +26,7 @@ def notes(at, container):
     return [plain(part.value) for part in at.container(key=container).markdown]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("language", "supported", "refused"),
     [
@@ -105,6 +106,7 @@ def test_s2d_is_refused_under_its_field_before_2016(release, is_refused):
     assert ("available from Windows Server 2016" in text) == is_refused
 
 
+@pytest.mark.slow
 def test_no_plan_is_searched(monkeypatch):
     def refuse(*_):
         raise AssertionError("the plan was searched")

@@ -103,6 +103,7 @@ def test_a_failure_turns_to_its_page_and_another_page_ends_it():
     assert asking(at, "picture-failure-en").index == 0
 
 
+@pytest.mark.slow
 def test_each_site_has_its_network_drawing():
     at = opened("en", sites("Kobe", "Nara"), "overview")
     pick(at, "view", "Networks: Nara")

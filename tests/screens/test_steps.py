@@ -134,6 +134,7 @@ def test_the_search_is_literal_and_says_what_will_move(text, expected):
     assert f"VMs to move: {expected}" in shown
 
 
+@pytest.mark.slow
 def test_lost_protection_is_said_before_and_after_a_move():
     at = search_machines("test")
     assert "In Low priority, 2 of them would lose disaster protection" in plain(markdown(at))
@@ -163,6 +164,7 @@ def test_a_site_added_later_inherits_the_release_and_is_used():
     assert design.workloads[0].answers["survive.site"] == "yes"
 
 
+@pytest.mark.slow
 def test_the_fourth_step_opens_on_the_main_site():
     at = press(at_needs(), "step-back", "add-branch", "step-next", "step-next")
     assert at.selectbox(key="focusmain\nsite\nen").value == Place("site", ("A",))
@@ -192,6 +194,7 @@ def test_an_answer_beside_the_overview_changes_its_rows_and_is_put_in_words():
     assert "Memory 25 %" in text_in(at, "recommendation")
 
 
+@pytest.mark.slow
 def test_the_search_finds_a_question_in_a_closed_part():
     at = opened("ja", LISTED, "machines")
     answer(at, "question-search", "ｒｐｏ")
@@ -201,6 +204,7 @@ def test_the_search_finds_a_question_in_a_closed_part():
         asking(at, key("ja", "host_count", "site", "A"))
 
 
+@pytest.mark.slow
 def test_azure_takes_the_place_of_a_second_site():
     at = press(at_needs(), "step-back")
     at.checkbox(key="site\nA\nmain\noffsite.azure\nticked").check().run()

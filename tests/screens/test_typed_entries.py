@@ -126,6 +126,7 @@ def test_a_refused_target_stays_when_the_language_changes():
     assert "時間の長さ" in at.error[0].value
 
 
+@pytest.mark.slow
 def test_no_text_field_has_an_icon_of_its_own():
     """The style sheet frames every field with an icon in red, as one with a refused entry."""
     with_icon = [

@@ -33,6 +33,7 @@ def test_the_card_has_their_number_and_size(language, vsphere, words):
     assert words in text_in(step_four(vsphere, language=language), "vsphere-hosts")
 
 
+@pytest.mark.slow
 def test_reuse_fills_the_sizes_and_can_be_withdrawn():
     at = step_four()
     before = design_of(at)
@@ -58,6 +59,7 @@ def test_nothing_is_said_to_be_bought_where_other_servers_exist():
     assert choice.value == "replace"
 
 
+@pytest.mark.slow
 def test_the_method_and_the_speed_of_the_move_are_asked_with_the_hosts():
     at = step_four()
     answer(at, key("en", "vsphere.method", "site", "Main", "main"), "backup")

@@ -65,6 +65,7 @@ def test_pasted_lines_are_added_in_one_step(language: str) -> None:
     assert design_of(at) == before
 
 
+@pytest.mark.slow
 def test_faulty_lines_stay_in_the_field_with_their_problems() -> None:
     at = screen()
     paste(at, "A\t\tDC\nB\t\tSequel\nC\tNowhere\nD\t\tExchange")

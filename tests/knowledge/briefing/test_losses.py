@@ -67,6 +67,7 @@ def test_a_group_that_was_merely_proposed_is_not_told():
     assert not preview_change(before, after).losses
 
 
+@pytest.mark.slow
 def test_a_group_that_was_specified_or_adopted_is_told():
     taken = recommended(adopted(advice_on(URGENT).design), AS_OF)
     for before in (advice_on(f"{DATABASE}, deployment: ag"), taken):

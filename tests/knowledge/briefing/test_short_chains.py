@@ -55,6 +55,7 @@ def test_short_and_full_text_give_the_verdict_of_the_table(seed):
         assert f": {words.verdict}" in why(*asked).splitlines()[1]
 
 
+@pytest.mark.slow
 def test_the_verb_tells_only_what_bears_on_the_option(capsys):
     design = str(ROOT / "examples" / "reference-design-2022.yaml")
     main(["why", design, "guest_layer/SQL-ERP", "--option", "guest-cluster", "--lang", "en"])

@@ -98,6 +98,7 @@ def test_a_site_whose_loss_stops_another_is_in_summary(is_copied):
     assert ("also stop Till" in chapter(report(advice, "en"), "1. Summary")) != is_copied
 
 
+@pytest.mark.slow
 def test_a_lack_of_memory_is_one_decision_for_its_rows_and_its_finding():
     many = f"site: Town, {APP}, instances: 7"
     hurried = f"name: B, {many}, tolerated: {{outage: 5 min}}"

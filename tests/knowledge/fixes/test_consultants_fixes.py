@@ -47,6 +47,7 @@ def cluster_at(result, site="Main"):
     return cluster
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "deployment", "copy"),
     [
@@ -188,6 +189,7 @@ def test_large_full_hosts_get_another_host():
     assert (cluster_at(result).hosts, cluster_at(result).host.installed_memory_gb) == (3, 1024)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("question", ["host_installed_memory", slow("host_memory")])
 def test_memory_grows_to_the_next_sold_size_that_survives_a_host(question):
     # 272 GB on two hosts: a 64 GB VM finds room on 64 + 208 / 2 = 168 GB, which 192 GB leave.

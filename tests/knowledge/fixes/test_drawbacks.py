@@ -78,6 +78,7 @@ def many(site, *workloads):
     return recommended(parse(text).design, AS_OF)
 
 
+@pytest.mark.slow
 def test_guests_that_are_too_new_ask_for_one_release_of_their_hosts():
     guests = (f"{SIZED}, guest_system: {release}" for release in (2022, 2025))
     advice = many(f"host_release: 2016, {ISCSI}", *guests)
@@ -105,6 +106,7 @@ def test_a_refusal_has_the_same_reason_on_an_excerpt(monkeypatch):
     assert [own.because for own in on_excerpt] == [own.because for own in whole] != []
 
 
+@pytest.mark.slow
 def test_an_excerpt_keeps_the_clusters_that_the_workloads_left_out_need():
     text = f"""
     schema: 1

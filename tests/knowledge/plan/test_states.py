@@ -25,6 +25,7 @@ def results(advice):
     return sorted(repr((row.measure, row.status, row.workload, row.event)) for row in rows)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["third-host", "replica-and-disk", "witness-share"])
 def test_today_is_the_same_before_and_after_the_fixes_are_agreed(name):
     found = advice_on(f"released/1.11/{name}.yaml")
@@ -46,6 +47,7 @@ def test_a_value_planned_by_hand_is_not_there_today():
     assert planned.has_other_work
 
 
+@pytest.mark.slow
 def test_nothing_is_replicated_today_to_a_site_that_is_still_to_be_built():
     advice = advice_on("documents/change_designs/new-recovery-site.yaml")
     today = blueprint_of(states_of(advice)[0].advice)

@@ -291,4 +291,4 @@ def texts_on(at: AppTest) -> Iterator[str]:
             yield plain(str(getattr(proto, field, "")))
         yield from map(str, getattr(proto, "options", ()))
         if node.type == "text_input":
-            yield node.value or ""
+            yield getattr(node, "value", None) or ""

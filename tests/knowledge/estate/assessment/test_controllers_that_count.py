@@ -89,6 +89,7 @@ def test_production_without_any_controller_that_counts_has_a_condition(only_cont
     assert conditions(result) == ["controller-at-site"]
 
 
+@pytest.mark.slow
 def test_a_directory_is_replicated_to_the_site_of_another_company():
     result = result_of(two_sites("", link="trust: untrusted"))
     assert result.assessment.blueprint.workloads["AD"].copy.kind == "hyper-v-replica"

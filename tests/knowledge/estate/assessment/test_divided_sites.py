@@ -30,6 +30,7 @@ def blueprint():
     return built
 
 
+@pytest.mark.slow
 def test_each_part_meets_each_kind_of_failure_once(blueprint, monkeypatch):
     met, situations = Counter(), Estate.best_and_worst_situations
 

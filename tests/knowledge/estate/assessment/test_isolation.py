@@ -181,6 +181,7 @@ def test_without_the_requirement_the_failure_is_shown_and_nothing_is_added():
     assert cut_off["C"].acts == ("restore-line",)
 
 
+@pytest.mark.slow
 def test_a_tier_can_require_it():
     text = design_text(PLANT, {"MES": {"survive": {"isolation": None}, "tier": "Line"}})
     tiers = '"tiers": [{"name": "Line", "survive": {"isolation": "yes"}}], "sites"'

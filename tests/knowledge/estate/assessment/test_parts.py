@@ -439,6 +439,7 @@ def test_every_part_is_accounted_for_and_missed_when_removed(seed):
             assert {event for event, _ in missed(after)} == {"site-loss"}, part
 
 
+@pytest.mark.slow
 def test_the_array_of_a_second_building_that_is_only_planned_is_ordered():
     planned = {key: BUILDINGS[key] for key in ("witness", "places")}
     site = {"standing": True, "host_count": 4, "planned": planned}

@@ -89,6 +89,7 @@ def test_the_cure_of_a_mirrored_site_database_is_no_basic_group():
     assert cure(result, missed(result)["database-mirrored"])["sql_edition"] == "enterprise"
 
 
+@pytest.mark.slow
 def test_a_third_host_takes_new_volumes():
     result = judged(POOL)
     assert planned(result) == {"host_count": 3, "wishes.pool_resiliency": "three-way-mirror"}

@@ -29,6 +29,7 @@ workloads:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("connected", "expected"), [("no", {("not-met", "provider-unreachable")}), ("yes", set())]
 )

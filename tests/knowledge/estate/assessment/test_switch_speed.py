@@ -37,6 +37,7 @@ def switches(result):
     return {code: count for code, count in ordered(result).items() if code.startswith("switch/")}
 
 
+@pytest.mark.slow
 def test_the_plan_for_faster_adapters_buys_their_switches():
     plan = result_of(works(f"{SAN}, adapters_speed: below-10")).to_dict()["plan"]
     bought = {item["code"]: item["quantity"] for item in plan["order"]}

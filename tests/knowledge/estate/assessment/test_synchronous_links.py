@@ -33,6 +33,7 @@ workloads:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("workload", [VOLUMES, GROUP])
 def test_a_new_synchronous_link_has_1_gbps_and_says_what_it_needs(workload):
     result = result_of(near_sites(workload))
@@ -49,6 +50,7 @@ def test_a_larger_need_still_sizes_the_link():
     assert ordered(result)["line"] == 2000
 
 
+@pytest.mark.slow
 def test_an_asynchronous_link_is_sized_by_the_daily_change_alone():
     result = result_of(near_sites(LAGGING))
     assert ordered(result)["line"] < 100
@@ -62,12 +64,14 @@ def test_a_specified_link_below_1_gbps_has_to_carry_the_peak(mbps, expected):
     assert (result.status, conditions(result)) == ("met", expected)
 
 
+@pytest.mark.slow
 def test_the_customer_confirms_or_denies_the_peak():
     design, topic = near_sites(link="replica_mbps: 100"), "unstated-peak-writes"
     assert conditions(result_of(after_choice(design, topic, "confirm"))) == []
     assert result_of(after_choice(design, topic, "deny")).status == "not-met"
 
 
+@pytest.mark.slow
 def test_a_link_below_the_specified_writes_is_not_met_and_is_raised_to_1_gbps():
     # 200 GB in 2 hours are 239 Mbps, although a day would carry them at 20.
     result = result_of(
@@ -106,6 +110,7 @@ def test_ports_below_the_specified_writes_are_not_met(design, is_too_slow):
     assert (("not-met", "ports-slower-than-writes") in found) is is_too_slow
 
 
+@pytest.mark.slow
 def test_the_plan_gives_such_hosts_faster_ports_and_switches():
     plan = result_of(two_buildings("storage-replica", 2500)).to_dict()["plan"]
     assert plan["status"] == "met"

@@ -250,6 +250,7 @@ def test_a_schedule_that_is_new_or_serves_no_limit_is_no_condition():
         assert briefing_of(advice).overall_status == "met"
 
 
+@pytest.mark.slow
 def test_the_cure_of_slow_log_shipping_is_a_shorter_interval():
     advice = shipping({"backup": {"log_minutes": 240}})
     (row,) = (row for row in assessment_of(advice).rows if row.status != "met")

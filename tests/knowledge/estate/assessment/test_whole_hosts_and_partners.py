@@ -122,6 +122,7 @@ def test_three_members_on_two_hosts_are_at_risk_until_the_plan_is_applied():
     assert "beyond counting its members" in report(fixed)
 
 
+@pytest.mark.slow
 def test_a_controller_in_azure_whose_partner_is_lost_is_a_condition():
     result = assess_file("azure-controller", {"Office": {"offsite": {"controller": "no"}}})
     assert (result.status, needs_partner(result), is_plainly_met(result)) == ("met", True, False)

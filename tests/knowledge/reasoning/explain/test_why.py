@@ -207,6 +207,7 @@ def test_the_order_of_the_design_changes_no_chain(name: str) -> None:
         assert [*chains.of_decision(one.id)] == [*others.of_decision(one.id)]
 
 
+@pytest.mark.slow
 def test_an_advice_without_its_working_is_told_all_the_same() -> None:
     """What the advice kept for the next design is a help and no condition."""
     advice = advice_on("fci-on-vhd-set-2019")

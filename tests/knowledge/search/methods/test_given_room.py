@@ -84,6 +84,7 @@ def test_the_search_for_fixes_sees_the_shortage():
     assert table.row_on_own_merits(Event.HOST, "host-cluster").miss
 
 
+@pytest.mark.slow
 def test_neither_the_chosen_method_nor_the_dialog_looks_met():
     advice = advice_with(main=64)
     table = method_table(advice, "DB", "New")

@@ -410,6 +410,7 @@ def test_standard_edition_gets_two_local_replicas_and_ships_its_logs():
     assert group.workload.copy.kind == "log-shipping"
 
 
+@pytest.mark.slow
 def test_a_discouraged_cluster_is_not_called_the_only_way_where_a_group_would_do():
     needs = "sql_edition: enterprise, deployment: fci, tolerated: {outage: 2 min}"
     fci = table(on_a_san(f"product: sql-server, {needs}")).method_row(HOST, "guest-cluster")

@@ -100,6 +100,7 @@ def test_writing_the_proposed_interval_down_changes_nothing(seed):
     assert (written.status, order(written)) == (proposed.status, order(proposed))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("loss", "lost", "notifies"), [(15, 15, False), (5, 1, True)])
 def test_a_new_site_link_meets_the_rpo(loss, lost, notifies):
     result = two_sites(AD, loss)
@@ -123,6 +124,7 @@ def test_the_site_link_to_an_existing_physical_controller_is_a_condition():
     assert "site link interval" in str(result.to_dict()["conditions"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("hosts", "is_condition"), [({"host_count": 1}, True), (EXISTING, False)])
 def test_a_lone_controller_relies_on_the_site_link_when_its_host_fails(hosts, is_condition):
     partner, site = {"name": "Y", "site": "B", **AD, **SIZE}, NEW | {"standing": "yes"} | hosts

@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 from facts.design_file import parse
 from knowledge.estate.blueprint.parts import Ownership, PartKind
 from knowledge.estate.planning.build import blueprint_of
@@ -33,6 +35,7 @@ def advice():
     return recommended(parse("\n".join(lines)).design, AS_OF)
 
 
+@pytest.mark.slow
 def test_identical_branches_are_built_alike():
     clusters = [blueprint_of(advice()).clusters_at(depot)[0] for depot in DEPOTS]
     assert len({(own.clustered, own.hosts, own.storage.kind) for own in clusters}) == 1

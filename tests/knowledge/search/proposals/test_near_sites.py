@@ -102,6 +102,7 @@ def test_report_and_methods_name_the_cluster_with_its_conditions():
     )
 
 
+@pytest.mark.slow
 def test_two_buildings_are_offered_replica_where_it_is_fast_enough():
     assert not offers(advice_on("2b"))
     advice = advice_on("2b", {"loss: 0, outage: 10 min": "loss: 1 h, outage: 4 h"})
@@ -136,6 +137,7 @@ def test_a_relaxed_target_never_joins_two_sites():
     assert not any(other.one_cluster for other in cures_for_row(advice, missed(advice)))
 
 
+@pytest.mark.slow
 def test_a_cure_that_presumes_the_distance_is_searched_only_where_it_can_be_offered():
     advice = advice_on("2a", {"round_trip: up-to-5": "replica_mbps: 1000"})
     row = missed(advice)

@@ -43,6 +43,7 @@ def test_a_disaster_target_of_its_own_is_judged():
     assert rows_of(result, "site-loss", "rto")["DHCP"].status == "at-risk"
 
 
+@pytest.mark.slow
 def test_vms_that_are_restored_outside_azure_need_dhcp():
     changes = {
         "Main": {"offsite": {"backup": "yes"}},
@@ -55,6 +56,7 @@ def test_vms_that_are_restored_outside_azure_need_dhcp():
     assert built(assess_file(AZURE, changes), "DHCP").offsite.is_backup
 
 
+@pytest.mark.slow
 def test_dhcp_for_a_surviving_site_is_a_condition():
     result = assess_file("dhcp-and-a-branch")
     assert (result.status, asks_for_dhcp(result)) == ("met", True)
@@ -85,6 +87,7 @@ def test_the_row_of_dhcp_says_what_is_lost():
     assert "no upper bound" not in text.lower()
 
 
+@pytest.mark.slow
 def test_leases_count_only_against_an_rpo_of_their_own():
     result = assess_file("dhcp-in-top-tier")
     assert (result.status, built(result, "DHCP").deployment) == ("met", "dhcp-failover")

@@ -207,6 +207,7 @@ ARCHIVE = {"product": "file-server", "instances": 2, "memory": 32, "disk_gb": 30
 PATIENTS = DB | {"disk_gb": 3000}
 
 
+@pytest.mark.slow
 def test_a_database_beside_an_archive_gets_flash():
     advice = advised([MAIN], DB=PATIENTS, PACS=ARCHIVE)
     lines = [item for item in assessment_of(advice).order_items if item.kind is Kind.ARRAY_CAPACITY]
