@@ -44,7 +44,7 @@ def test_the_readme_has_commands():
     assert "import" in {example[0] for example in examples_in(ROOT / "README.md")}
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_the_readme_quotes_the_rationale_of_its_example(tmp_path, monkeypatch):
     shutil.copytree(ROOT / "examples", tmp_path / "examples")
     monkeypatch.chdir(tmp_path)

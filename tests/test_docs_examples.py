@@ -41,7 +41,7 @@ def run(tmp_path, capsys):
     return run_command
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_the_example_of_the_assessment(run):
     _, design, table = example_of("assessment.md")
     result = run("assess", design)
@@ -79,7 +79,7 @@ def test_the_example_of_sizing(run):
     assert run("assess", three_hosts)["status"] == "not-met"
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_the_example_of_methods(run):
     def host_methods(design):
         (workload,) = run("methods", design, "--json", "--lang", "en")["workloads"]

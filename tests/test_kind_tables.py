@@ -163,7 +163,7 @@ def test_code_names_a_kind_of_copy_only_for_what_is_its_own():
     assert found == {path for paths in MAY_NAME_A_COPY.values() for path in paths}
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_invented_kinds_pass_through_every_output_with_their_own_figures():
     command = [sys.executable, "-m", "tests.support.invented_kinds"]
     run = subprocess.run(command, cwd=Path(__file__).parents[1], capture_output=True, check=False)

@@ -59,7 +59,7 @@ def test_a_bad_file_variant_or_language_is_named(tmp_path):
         report(assess(design, DAY), "de")
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_a_result_can_be_copied_and_sent_to_another_process(tmp_path):
     result = assess(load(saved(tmp_path, OPEN % "10 s")), DAY)
     # Searches and documents leave more with the advice, which has to travel too.
@@ -83,7 +83,7 @@ def choices_by_decision(result):
     return {entry["id"]: entry["choice"] for entry in listed}
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_choose_takes_the_ids_of_another_variant():
     design = load(ROOT / "examples/sized-small-firm-2025.yaml")
     default, other = assess(design, DAY), assess(design, DAY, variant=3)
@@ -99,7 +99,7 @@ def test_choose_takes_the_ids_of_another_variant():
     assert after.assessment.order_items == other.assessment.order_items
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_choose_takes_the_ids_of_another_date(tmp_path):
     """Support for a guest with Windows Server 2022 ends in October 2031."""
     text = f"as_of: {DAY}\n" + (OPEN % "1 h").replace("memory: 8", "memory: 8, guest_system: 2022")

@@ -109,7 +109,7 @@ def found():
     ]
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_no_renderer_judges_again():
     slips = [
         f"{file}:{line} {kind}" for kind, file, line in found() if file not in EXCEPTIONS[kind]

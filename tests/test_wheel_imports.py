@@ -56,7 +56,7 @@ def test_an_import_that_the_build_cannot_rewrite_is_noticed(build, source):
     assert unqualified_imports(build.qualify(source))
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_the_wheel_has_no_import_hook_and_no_import_that_would_need_one(build):
     files = build.wheel_files(ROOT)
     sources = {name: content.decode() for name, content in files.items() if name.endswith(".py")}

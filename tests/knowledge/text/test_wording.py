@@ -249,7 +249,7 @@ def test_a_count_chooses_the_singular_or_the_plural(key, count, expected) -> Non
 LOOKUPS = ("phrase", "ui_text", "text", "key_for_count")
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_no_key_is_used_that_has_no_words() -> None:
     """Keys that stand in the code as they are; those put together are met by the other tests."""
     used = {}

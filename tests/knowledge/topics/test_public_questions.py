@@ -127,7 +127,7 @@ def _missing(question: PublicQuestion) -> list[str]:
     return missing
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_the_answers_stand_in_the_summary() -> None:
     missing = {one.name: found for one in public_questions() if (found := _missing(one))}
     assert len(missing) <= UNANSWERED, missing

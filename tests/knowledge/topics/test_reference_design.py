@@ -289,7 +289,7 @@ def test_the_adapters_are_just_enough(advice: Advice, design: Design) -> None:
         assert "mixed-network-plan" in ids(few, site) - ids(advice, site)
 
 
-@pytest.mark.release
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_report_can_be_handed_over(advice: Advice, language: str) -> None:
     text = in_one(advice, language)

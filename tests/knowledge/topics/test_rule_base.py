@@ -195,7 +195,7 @@ def test_topics_hold_no_code() -> None:
                 assert node.name.startswith("_"), f"{path}: {node.name}"
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_what_is_wrong_in_experta_is_not_used() -> None:
     wrong = {"EXISTS", "FORALL", "OR", "TEST", "DefFacts", "retract", "modify", "duplicate"}
     for folder in ("facts", "knowledge"):

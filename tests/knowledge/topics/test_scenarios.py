@@ -214,7 +214,7 @@ def test_every_finding_has_its_severity_expected() -> None:
     assert sorted(told - expected) == []
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_no_option_is_worse_than_suitable_without_a_reason() -> None:
     """A layer too, which may fail by the other layer of every pair that holds it."""
     worst = set(LEVELS)
@@ -228,7 +228,7 @@ def test_no_option_is_worse_than_suitable_without_a_reason() -> None:
     assert silent == set()
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_both_sides_of_every_conflict_are_shown() -> None:
     """A pair is met in one scenario; in another it decides the other way or does not arise.
 

@@ -55,7 +55,7 @@ def table() -> tuple[Row, ...]:
     return tuple(rows)
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_every_row_of_the_source_page_is_at_work() -> None:
     rows = table()
     gaps = [row.id for row in rows if not row.complete]
