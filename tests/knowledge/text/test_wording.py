@@ -271,3 +271,11 @@ def test_no_key_is_used_that_has_no_words() -> None:
         for start in ("picture.", "network_picture.")
     }
     assert {key: place for key, place in used.items() if key not in known} == {}
+
+
+def test_the_code_uses_every_wording_file() -> None:
+    paths = (path for room in ROOMS for path in (ROOT / room).rglob("*.py"))
+    code = "\n".join(path.read_text(encoding="utf-8") for path in paths)
+    areas = {path.stem for path in (ROOT / "knowledge/wording").iterdir()} - {"labels", "notes"}
+    assert len(areas) > 20
+    assert [area for area in sorted(areas) if f'"{area}.' not in code] == []
