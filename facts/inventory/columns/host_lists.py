@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from pathlib import PurePosixPath
 
 from facts.inventory.columns.heading_fields import HOSTS, match_headings_to_fields
@@ -59,31 +59,46 @@ def evidence_of_hosts(
         return SURELY
     if "vcpus" in names and "#cpu" not in names:
         return ""
-    own_name = as_machines.get("name")
-    is_host_column = as_machines.get("host") == name
+    if _are_rows_hosts(name, as_machines, below):
+        return SURELY
+    return _evidence_of_titles_and_headings(_titles(table), names, name, as_machines)
+
+
+def _are_rows_hosts(
+    name: Column, as_machines: Mapping[str, Column], below: Sequence[Sequence[Cell]]
+) -> bool:
+    """Return whether the sized rows are named like hypervisors, or are each a different host."""
+    if as_machines.keys().isdisjoint(("processors", "sockets", "memory")):
+        return False
+    own_name, is_host_column = as_machines.get("name"), as_machines.get("host") == name
     if is_host_column and own_name:
         name = own_name  # the other column says where each of them runs
     rows = [row for row in below if name.place < len(row) and has_figure(row)]
-    hypervisors = [_HYPERVISOR_NAME.search(str(row[name.place]).lower()) for row in rows]
-    is_sized = not as_machines.keys().isdisjoint(("processors", "sockets", "memory"))
-    if is_sized and hypervisors and all(hypervisors):
-        return SURELY
-    if is_sized and is_host_column and not own_name and rows:
-        listed = [str(row[name.place]) for row in rows]
-        if len({*listed}) == len(listed) and not host_column_holds_guest_names(name, rows):
-            return SURELY
-    like_machines = not as_machines.keys().isdisjoint(("disk", "role"))
-    titles = _titles(table)
+    listed = [str(row[name.place]) for row in rows]
+    if not listed:
+        return False
+    if all(_HYPERVISOR_NAME.search(text.lower()) for text in listed):
+        return True
+    is_each_once = is_host_column and not own_name and len({*listed}) == len(listed)
+    return is_each_once and not host_column_holds_guest_names(name, rows)
+
+
+def _evidence_of_titles_and_headings(
+    titles: Sequence[str], names: Set[str], name: Column, as_machines: Mapping[str, Column]
+) -> str:
+    """Return SURELY, PERHAPS or an empty text, by what the table and its columns are called."""
+    has_own_name, is_host_column = "name" in as_machines, as_machines.get("host") == name
     if any(map(_PLATFORM_TITLE.fullmatch, titles)):
-        return "" if is_host_column and own_name else SURELY
+        return "" if is_host_column and has_own_name else SURELY
     is_called_hosts = any(map(_PLAIN_TITLE.fullmatch, titles))
-    if not like_machines and is_called_hosts:
-        return SURELY
-    if not like_machines and any(map(_PHYSICAL_COLUMN.fullmatch, names)):
-        return PERHAPS
-    has_sockets = "sockets" in as_machines and "cores_per_socket" not in as_machines
-    is_hardware = any(map(_HARDWARE_COLUMN.fullmatch, names)) or (has_sockets and not like_machines)
-    if is_hardware and is_host_column and not own_name:
+    is_hardware = any(map(_HARDWARE_COLUMN.fullmatch, names))
+    if as_machines.keys().isdisjoint(("disk", "role")):  # which lists of VMs have
+        if is_called_hosts:
+            return SURELY
+        if any(map(_PHYSICAL_COLUMN.fullmatch, names)):
+            return PERHAPS
+        is_hardware |= "sockets" in as_machines and "cores_per_socket" not in as_machines
+    if is_hardware and is_host_column and not has_own_name:
         return SURELY
     # Lists of servers to be virtualised have these signs too.
     has_sign = is_hardware or is_called_hosts or any(map(_UNSURE_TITLE.fullmatch, titles))
