@@ -20,7 +20,7 @@ def plain_forms(text):
     return PLAIN_FORM.findall(re.sub("「[^「」]*」", "「」", text))
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_every_sentence_has_its_polite_form():
     texts = (f"{ja}。" if place.startswith(CLAUSES) else ja for place, ja, _ in ALL)
     assert [ending for text in texts for ending in plain_forms(to_polite_japanese(text))] == []

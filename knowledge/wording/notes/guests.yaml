@@ -171,7 +171,7 @@ task.update-guest-nodes-in-turn:
 task.drain-guest-node:
   name: {en: Pause a guest node while it is updated, ja: 更新中のゲスト ノードの一時停止}
   en: Before updating or restarting a guest node by hand, run `Suspend-ClusterNode -Drain -Wait` inside it, so that no role runs on it or fails over to it. Moving a role can interrupt its clients briefly. Run `Resume-ClusterNode` before going on to the next node.
-  ja: ゲスト ノードを手動で更新または再起動する前に、そのゲスト OS 内で `Suspend-ClusterNode -Drain -Wait` を実行し、役割を退避させてフェールオーバー先からも外す。役割の移動時には、クライアントの接続が一時的に切れることがある。`Resume-ClusterNode` で再開してから、次のノードに進む。
+  ja: ゲスト ノードを手動で更新または再起動する前に、そのゲスト OS 内で `Suspend-ClusterNode -Drain -Wait` を実行し、役割を退避させてフェールオーバー先からも外す。役割の移動時には、クライアントの接続が一時的に切れることがある。`Resume-ClusterNode` で再開してから、次のノードの作業を開始する。
 task.keep-updates-apart:
   name: {en: Separate update windows for hosts and guest nodes, ja: ホストとゲスト ノードの更新時間帯の分離}
   en: Schedule the updates of the hosts and of the guest cluster so that they do not overlap.

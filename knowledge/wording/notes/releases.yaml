@@ -187,7 +187,7 @@ task.roll-by-vmm:
 task.check-numa-spanning:
   name: {en: Check NUMA spanning before the upgrade, ja: アップグレード前の NUMA スパニングの確認}
   en: Check on every host whether NUMA spanning is on (`NumaSpanningEnabled` of `Get-VMHost`). Where it is off, look for VMs with more virtual processors than one NUMA node has logical processors (`Get-VMHostNumaNode`). From Windows Server 2025 on, they neither start on such a host nor live-migrate to it. Give them fewer processors, or turn spanning on while no VM runs on the host (`Set-VMHost -NumaSpanningEnabled $true`) and restart it.
-  ja: 全ホストで、NUMA スパニングが有効かどうかを確認する (`Get-VMHost` の `NumaSpanningEnabled`)。無効のホストがあれば、仮想プロセッサの数が 1 つの NUMA ノードの論理プロセッサ数 (`Get-VMHostNumaNode`) を超える仮想マシンがないか調べる。Windows Server 2025 以降では、該当する仮想マシンはそのホストで起動できず、ライブ マイグレーションもできない。仮想プロセッサを減らすか、ホストで仮想マシンが稼働していない状態でスパニングを有効にし (`Set-VMHost -NumaSpanningEnabled $true`)、ホストを再起動する。
+  ja: 全ホストで、NUMA スパニングが有効かどうかを確認する (`Get-VMHost` の `NumaSpanningEnabled`)。無効のホストがあれば、仮想プロセッサの数が 1 つの NUMA ノードの論理プロセッサ数 (`Get-VMHostNumaNode`) を超える仮想マシンを特定する。Windows Server 2025 以降では、該当する仮想マシンはそのホストで起動できず、ライブ マイグレーションもできない。仮想プロセッサを減らすか、ホストで仮想マシンが稼働していない状態でスパニングを有効にし (`Set-VMHost -NumaSpanningEnabled $true`)、ホストを再起動する。
 task.check-slat:
   name: {en: Check the processors for SLAT, ja: プロセッサの SLAT 対応の確認}
   en: Check for every host that its processors support SLAT and that the server vendor supports the new release. Without SLAT, Hyper-V on Windows Server 2016 or later does not run.
