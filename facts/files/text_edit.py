@@ -135,7 +135,8 @@ class _Editor:
                     lead, waiting = waiting + " " * (written.start_mark.column + 1) + lead, ""
                 if "\n" not in lead:
                     first_lead = self.text[opening : spans[0].start] if spans else ""
-                    lead = (lead or " ") if pieces else " " * (first_lead == " ")
+                    first_gap = " " if first_lead == " " else ""
+                    lead = (lead or " ") if pieces else first_gap
                 pieces.append(lead + body)
         waiting += " " * (written.start_mark.column + 1) if waiting else ""
         return self.text[opening - 1] + ",".join(pieces) + waiting + self.text[end:closing]

@@ -140,12 +140,7 @@ def _guessed_places(
     )
     vacant = _nameless_host_counts(design, hosts, known)
     busy = {places.get(vm.host.casefold()) for vm in inventory.machines}
-    without_list = {
-        site.name
-        for site in design.sites
-        if is_existing_site(site.answers)
-        and not (listed_hosts(site.answers) or design.workloads_at(site.name))
-    }
+    without_list = _existing_sites_without_hosts_or_workloads(design)
     guessed = {}
     for place in sorted(unknown, key=lambda place: (place not in by_replicas, place)):
         host, target = unknown[place], by_replicas.get(place, "")
@@ -160,6 +155,15 @@ def _guessed_places(
         if place in guessed and not host.cluster:
             vacant[guessed[place]] -= 1
     return guessed
+
+
+def _existing_sites_without_hosts_or_workloads(design: Design) -> set[str]:
+    return {
+        site.name
+        for site in design.sites
+        if is_existing_site(site.answers)
+        and not (listed_hosts(site.answers) or design.workloads_at(site.name))
+    }
 
 
 def _replica_site(workload: Entity) -> str:

@@ -27,7 +27,7 @@ def thinned(values: Iterable[object], every: int) -> list[object]:
         pytest.param(
             *case.values,
             id=case.id,
-            marks=[*case.marks, *[pytest.mark.release] * bool(place % every)],
+            marks=[*case.marks, pytest.mark.release] if place % every else case.marks,
         )
         for place, case in enumerate(cases)
     ]

@@ -88,7 +88,7 @@ class Page:
             for _, run in groupby(column, itemgetter(0)):
                 rects = [rect for _, rect in run]
                 whole = replace(rects[0], height=rects[-1].bottom - rects[0].top)
-                outlines |= dict.fromkeys(rects, whole if rects[1:] else rects[0])
+                outlines |= dict.fromkeys(rects, whole if len(rects) > 1 else rects[0])
         return outlines
 
 

@@ -39,9 +39,7 @@ def name_of_apparent_machine(cells: Sequence[Cell], *, any_name: bool = False) -
     if len(filled) < 3:
         return ""
     texts = [*map(normalise_for_comparison, filled)]
-    counts = {at for at, text in enumerate(texts) if is_processor_count(text)}
-    memories = {at for at, text in enumerate(texts) if _is_memory_size(text)}
-    if not (counts and memories and len(counts | memories) > 1):
+    if not _has_processors_and_memory(texts):
         return ""
     words = [at for at, text in enumerate(texts) if re.match(r"\W*[^\W\d]", text)]
     systems = {at for at in words if " " in texts[at] and guest_system(filled[at]) != "other"}
@@ -50,6 +48,13 @@ def name_of_apparent_machine(cells: Sequence[Cell], *, any_name: bool = False) -
     servers = [at for at in names if is_like_server_name(texts[at])]
     chosen = servers or (names if any_name or systems else [])
     return filled[chosen[0]] if chosen else ""
+
+
+def _has_processors_and_memory(texts: Sequence[str]) -> bool:
+    """Return whether one cell may be a number of processors, and another a size of memory."""
+    counts = {at for at, text in enumerate(texts) if is_processor_count(text)}
+    memories = {at for at, text in enumerate(texts) if _is_memory_size(text)}
+    return bool(counts and memories) and len(counts | memories) > 1
 
 
 def _is_memory_size(text: str) -> bool:

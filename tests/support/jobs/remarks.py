@@ -14,12 +14,18 @@ def with_replies(design, replies):
 
 
 def outcome(design):
-    own = assess(parse(write(design)).design).assessment
-    return own.status, own.rows, own.confirmed_conditions, own.denied_conditions, own.order_items
+    result = assess(parse(write(design)).design).assessment
+    return (
+        result.status,
+        result.rows,
+        result.confirmed_conditions,
+        result.denied_conditions,
+        result.order_items,
+    )
 
 
 def check_remarks_change_nothing(design, more_ids=()):
-    ids = [own.id for own in decisions_besides_misses(assess(design).advice)]
+    ids = [decision.id for decision in decisions_besides_misses(assess(design).advice)]
     # A remark outlives its decision, so a file may have one on any topic.
     lapsed = (f"{topic}-00000000" for topic in ("missed", "refused", *trades_by_topic()))
     stored = design.own_words.replies

@@ -287,8 +287,8 @@ def assert_signed_architecture_holds(design, known):
 
 def with_architecture_and_hosts_decided(advice):
     design = stated_design(advice)
-    owners = [("site", (own.name,)) for own in design.sites]
-    owners += [("workload", (own.name,)) for own in design.workloads]
+    owners = [("site", (site.name,)) for site in design.sites]
+    owners += [("workload", (workload.name,)) for workload in design.workloads]
     decided = {}
     for owner in owners:
         proposed = proposals_of(advice.design, owner)

@@ -195,7 +195,7 @@ def _assert_risks_are_gone(advice, decision, kinds):
     played = {"small-pool": Incident.HOST_IN_MAINTENANCE, "single-switch": Incident.SWITCH}
     for kind in kinds & played.keys():
         recoveries = briefing.recoveries_by_workload(played[kind]).values()
-        assert not any(own.own_way.stays_down for own in recoveries), (decision.id, kind)
+        assert not any(recovery.own_way.stays_down for recovery in recoveries), (decision.id, kind)
     if RECOVERY in kinds:
         assert {row.status for row in briefing.assessment.rows if row.further_hosts_down} == {"met"}
 

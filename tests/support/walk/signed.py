@@ -101,8 +101,8 @@ PROPERTIES = (
 
 def _assert_recognised_with_either_signature(design):
     old, new = (
-        replace(own, proposed=signed_proposal(own), signed=())
-        for own in (as_signed_by_1_6(design), design)
+        replace(version, proposed=signed_proposal(version), signed=())
+        for version in (as_signed_by_1_6(design), design)
     )
     assert old.proposed is not None
     old, new = taken(old), taken(new)
